@@ -2,11 +2,12 @@
 // npm run bench -- features [PATTERN] [--seed 1] [--nodes 20] [--grow nodes|keys|rounds] [--against CHECKOUT] [--check]
 // Times every feature through every interface, at a usual size and at ten times that, and prints the worst first.
 // `--against` also times another built checkout at the larger size. `--check` fails if a row grows too fast.
-import { spawnSync } from "node:child_process";
+// A shared machine's pace drifts by a factor of two, so all that a row compares runs at once, the plain run included.
+import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { parseArgs } from "node:util";
+import { parseArgs, promisify } from "node:util";
 import { table } from "../scripts/docs/blocks.mjs";
 import { inputFiles, plainCommand, plainScenario, rowsOf } from "./features/rows.mjs";
 import { wholeNumber, words } from "./options.mjs";
@@ -14,6 +15,7 @@ import { repository } from "./whole-run.mjs";
 
 /** @typedef {import("./features/rows.mjs").Size} Size */
 /** @typedef {{ cpu: number, mebibytes: number, runs: number, deliveries: number | undefined, fingerprint: string | undefined }} Cost */
+/** @typedef {{ name: string, small: Cost, large: Cost, plain: Cost, other: Cost | null }} Measured */
 
 /** How much dearer a delivery may be at the larger size. */
 const mostGrowth = 1.5;
@@ -41,41 +43,41 @@ const names = rowsOf(plainScenario(usual))
   .map(({ name }) => name)
   .filter((name) => name === "plain" || pattern.test(name));
 
-const measured = names.map((name) => {
-  const [small, large] = [costOf(name, usual, repository), costOf(name, tenfold, repository)];
-  const other = options.against === undefined ? null : costOf(name, tenfold, resolve(options.against));
-  console.error(`${name}: ${small.cpu.toFixed(1)} s and ${large.cpu.toFixed(1)} s`);
-  return { name, small, large, other };
-});
+/** @type {Measured[]} */
+const measured = [];
+for (const name of names) {
+  const [small, large, plain, other] = await Promise.all([
+    costOf(name, usual, repository),
+    costOf(name, tenfold, repository),
+    costOf("plain", tenfold, repository),
+    options.against === undefined ? null : costOf(name, tenfold, resolve(options.against)),
+  ]);
+  console.error(`${name}: ${small.cpu.toFixed(1)} s and ${large.cpu.toFixed(1)} s, beside ${plain.cpu.toFixed(1)} s`);
+  measured.push({ name, small, large, plain, other });
+}
 report(measured);
 
-/** @type {(name: string, size: Size, checkout: string) => Cost} */
-function costOf(name, size, checkout) {
+/** @type {(name: string, size: Size, checkout: string) => Promise<Cost>} */
+async function costOf(name, size, checkout) {
   const plain = plainScenario(size);
   const { command = plainCommand, fields, runs = 1, after } = rowsOf(plain).find((row) => row.name === name) ?? {};
   const cwd = mkdtempSync(join(tmpdir(), "gossipsim-bench-"));
   const env = { ...process.env, GOSSIPSIM_CACHE: after === undefined ? "off" : "cache" };
-  const execute = (/** @type {string} */ line) => {
+  const execute = async (/** @type {string} */ line) => {
     const [first = "", ...rest] = line.split(" ");
     const program =
       first === "api"
         ? [join(import.meta.dirname, "features/api.mjs"), checkout]
         : [join(checkout, "dist/bundle/gossipsim.js"), first];
     const args = ["--require", join(import.meta.dirname, "print-usage.cjs"), ...program, ...rest];
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, {
-      cwd,
-      env,
-      encoding: "utf8",
-      maxBuffer: 2 ** 30,
-    });
-    if (status !== 0) throw new Error(`${name}, in ${checkout}: ${line}\n${stdout}${stderr}`);
+    const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { cwd, env, maxBuffer: 2 ** 30 });
     return { stdout, usage: JSON.parse(stderr.trim().split("\n").at(-1) ?? "") };
   };
   try {
     const files = { ...inputFiles(size), "s.yaml": JSON.stringify({ ...plain, ...fields }) };
     for (const [file, text] of Object.entries(files)) writeFileSync(join(cwd, file), text);
-    if (after !== undefined) execute(after);
-    const { stdout, usage } = execute(command);
+    if (after !== undefined) await execute(after);
+    const { stdout, usage } = await execute(command);
     const [run] = command === plainCommand ? JSON.parse(stdout).runs : [];
     return { ...usage, runs, deliveries: run?.metrics["dissemination.deliveries"], fingerprint: run?.fingerprint };
   } finally {
@@ -83,17 +85,17 @@ function costOf(name, size, checkout) {
   }
 }
 
-/** @type {(all: typeof measured) => void} */
+/** @type {(all: readonly Measured[]) => void} */
 function report(all) {
-  const plain = /** @type {(typeof measured)[number]} */ (all[0]);
+  const smallPlain = all[0]?.small;
   /** Seconds for a delivery. A row that prints no report has the plain scenario's deliveries in each of its runs. */
-  const each = (/** @type {Cost} */ { cpu, runs, deliveries }, /** @type {Cost} */ usually) =>
-    cpu / runs / (deliveries ?? usually.deliveries ?? 0);
+  const each = (/** @type {Cost} */ { cpu, runs, deliveries }, /** @type {Cost | undefined} */ plain) =>
+    cpu / runs / (deliveries ?? plain?.deliveries ?? 0);
   const rows = all
     .map((row) => ({
       ...row,
-      ratio: each(row.large, plain.large) / each(plain.large, plain.large),
-      growth: each(row.large, plain.large) / each(row.small, plain.small),
+      ratio: each(row.large, row.plain) / each(row.plain, row.plain),
+      growth: each(row.large, row.plain) / each(row.small, smallPlain),
     }))
     .sort((a, b) => b.ratio - a.ratio);
   const cells = rows.map(({ name, small, large, other, ratio, growth }) => [
