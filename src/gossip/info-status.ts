@@ -1,22 +1,34 @@
 import protobuf from "protobufjs/light.js";
 import type { Gossip } from "./gossip.ts";
-import type { Info } from "./info.ts";
+import type { Info, InfoRecord } from "./info.ts";
 import type { Metrics } from "./peers/metrics.ts";
 import { nanosecondsSince1970, type Stamp } from "./stamp.ts";
 import type { ConnectionStatus } from "./status.ts";
 
+/** The part of each info's JSON that is the same at all nodes. */
+export type RecordsJson = Map<InfoRecord, object>;
+
 /**
  * Everything that a node knows, as plain JSON with the field names of CockroachDB's `/_status/gossip/local`. 64-bit
  * integers are texts; sizes and ids are numbers. `rawBytesOf` may show other values, with their headers, than those
- * that the node holds.
+ * that the node holds. Calls for several nodes may share `shown`.
  *
  * Rules: B.13.
  */
-export function infoStatus(gossip: Gossip, rawBytesOf = (info: Info): Uint8Array => info.value.bytes): object {
+export function infoStatus(
+  gossip: Gossip,
+  rawBytesOf = (info: Info): Uint8Array => info.value.bytes,
+  shown: RecordsJson = new Map(),
+): object {
   const { client, server, connectivity } = gossip.status();
   const infos = gossip.store.held().sort((a, b) => (a.key < b.key ? -1 : 1));
+  const infoJson = (info: Info) => {
+    const { record, hops, nodeId, peerId } = info;
+    if (!shown.has(record)) shown.set(record, recordJson(record, rawBytesOf(info)));
+    return { ...shown.get(record), hops, nodeId, peerId };
+  };
   return {
-    infos: Object.fromEntries(infos.map((info) => [info.key, infoJson(info, rawBytesOf(info))])),
+    infos: Object.fromEntries(infos.map((info) => [info.key, infoJson(info)])),
     client: {
       connStatus: client.connections.map((connection) => ({
         connStatus: connectionJson(connection),
@@ -36,7 +48,7 @@ export function infoStatus(gossip: Gossip, rawBytesOf = (info: Info): Uint8Array
   };
 }
 
-function infoJson({ value, originStamp, ttlStamp, hops, nodeId, peerId }: Info, rawBytes: Uint8Array): object {
+function recordJson({ value, originStamp, ttlStamp }: InfoRecord, rawBytes: Uint8Array): object {
   return {
     value: {
       rawBytes: protobuf.util.base64.encode(rawBytes, 0, rawBytes.length),
@@ -44,9 +56,6 @@ function infoJson({ value, originStamp, ttlStamp, hops, nodeId, peerId }: Info, 
     },
     origStamp: int64(originStamp),
     ttlStamp: int64(ttlStamp),
-    hops,
-    nodeId,
-    peerId,
   };
 }
 

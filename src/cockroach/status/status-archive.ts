@@ -1,5 +1,6 @@
-import { strToU8, Zip, ZipDeflate } from "fflate";
-import { infoStatus } from "../../gossip/info-status.ts";
+import { crc32, deflateRawSync } from "node:zlib";
+import { Zip, type ZipInputFile } from "fflate";
+import { infoStatus, type RecordsJson } from "../../gossip/info-status.ts";
 import { sumBy } from "../../kernel/sum.ts";
 import { type Duration, second, type Time } from "../../kernel/time.ts";
 import type { Inspection } from "../../simulation/inspection.ts";
@@ -7,10 +8,13 @@ import type { InspectedNode } from "../cluster.ts";
 import { RealValues } from "./real-values.ts";
 
 /**
- * Only so that the archive is the same everywhere: it has no time of its own. Without a time zone, since zip archives
+ * Only so that the archive is the same each time: it has no time of its own. Without a time zone, since zip archives
  * have none.
  */
 const fileTime = "2018-07-01T00:00:00";
+
+/** The zip format's number for the method. */
+const deflate = 8;
 
 /**
  * Collects what nodes know at some moments of a run, in a zip archive that is laid out like CockroachDB's debug zips,
@@ -33,13 +37,24 @@ export class StatusArchive implements Inspection<InspectedNode> {
 
   visit(time: Time, nodes: readonly InspectedNode[]): void {
     for (const node of nodes) this.#values.note(node);
+    const shown: RecordsJson = new Map();
     for (const { id, gossip } of nodes) {
-      const file = new ZipDeflate(`${momentOf(time)}/nodes/${id}/gossip.json`, { level: 6 });
-      file.mtime = fileTime;
-      this.#zip.add(file);
-      const status = infoStatus(gossip, (info) => this.#values.of(info));
-      file.push(strToU8(`${JSON.stringify(status, null, 2)}\n`), true);
+      const status = infoStatus(gossip, (info) => this.#values.of(info), shown);
+      this.#add(`${momentOf(time)}/nodes/${id}/gossip.json`, Buffer.from(`${JSON.stringify(status, null, 2)}\n`));
     }
+  }
+
+  /** zlib compresses several times as fast as fflate. */
+  #add(filename: string, bytes: Uint8Array): void {
+    const file: ZipInputFile = {
+      filename,
+      mtime: fileTime,
+      size: bytes.length,
+      crc: crc32(bytes),
+      compression: deflate,
+    };
+    this.#zip.add(file);
+    file.ondata?.(null, deflateRawSync(bytes, { level: 3 }), true);
   }
 
   /** The archive; to be called once, after the run. */
