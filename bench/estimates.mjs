@@ -30,9 +30,7 @@ for (const command of process.argv.length > 2 ? process.argv.slice(2) : usual) {
   ];
   const startedAt = performance.now();
   const passed = () => (performance.now() - startedAt) / 1000;
-  // An empty cache, since a sweep without one repeats runs for its pages.
-  const env = { ...process.env, GOSSIPSIM_CACHE: join(out, "cache") };
-  const child = spawn(process.execPath, args, { cwd: repository, env, stdio: ["ignore", "ignore", "pipe"] });
+  const child = spawn(process.execPath, args, { cwd: repository, stdio: ["ignore", "ignore", "pipe"] });
   /** @type {{ at: number, seconds: number }[]} */
   const estimates = [];
   createInterface(child.stderr).on("line", (line) => {

@@ -28,7 +28,7 @@ const cases = {
     api.comparisonInWords(api.compareReports(report, report));
     api.terminalSummary(report);
     api.serializeReport(report);
-    api.formatMetric("bytes.wire", api.metricOf(report.runs[0], "bytes.wire"));
+    api.formatMetric(api.metricOf(report.runs[0], "bytes.wire"), "B");
   },
 };
 

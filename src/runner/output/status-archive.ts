@@ -1,11 +1,11 @@
 import { crc32, deflateRawSync } from "node:zlib";
 import { Zip, type ZipInputFile } from "fflate";
+import type { InspectedNode } from "../../cockroach/cluster.ts";
+import { RealValues } from "../../cockroach/status/real-values.ts";
 import { infoStatus, type RecordsJson } from "../../gossip/info-status.ts";
 import { sumBy } from "../../kernel/sum.ts";
 import { type Duration, second, type Time } from "../../kernel/time.ts";
 import type { Inspection } from "../../simulation/inspection.ts";
-import type { InspectedNode } from "../cluster.ts";
-import { RealValues } from "./real-values.ts";
 
 /**
  * Only so that the archive is the same each time: it has no time of its own. Without a time zone, since zip archives
