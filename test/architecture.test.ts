@@ -35,9 +35,10 @@ const packagesOf: Record<string, readonly string[]> = {
     "fflate",
     "hyparquet-writer",
   ],
-  cockroach: ["fflate", "zod"],
+  cockroach: ["zod"],
   runner: [
     "acorn",
+    "fflate",
     "acorn-walk",
     "eslint-scope",
     "cjs-module-lexer",

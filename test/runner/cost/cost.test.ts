@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { triedCost } from "../../../src/runner/cost/cost-trial.ts";
 import { RunForecast } from "../../../src/runner/cost/run-forecast.ts";
 import { expectedTimeLeft, steadied } from "../../../src/runner/cost/time-left.ts";
 import { transferWorkOf, workOf } from "../../../src/runner/cost/work.ts";
@@ -133,4 +134,19 @@ test("a forecast keeps only observations that are more than 2 % apart", () => {
   };
   expect(totalWith([2040, 20])).toBe(totalWith());
   expect(totalWith([2045, 20])).toBeGreaterThan(totalWith());
+});
+
+test("validate tries a run once, and a quick one only for a moment", { tags: "slow" }, () => {
+  // Each look at the clock takes 10 ms, so the machine's speed does not matter.
+  let now = 0;
+  const clock = vi.spyOn(process, "cpuUsage").mockImplementation(() => ({ user: 10_000 * ++now, system: 0 }));
+  onTestFinished(() => clock.mockRestore());
+  const tried = (...overrides: string[]) => {
+    now = 0;
+    return { ...triedCost(ring("cluster.nodes=10", ...overrides), 3000), spent: 10 * now };
+  };
+  const short = tried("duration=1s");
+  expect([short.found, short.spent - short.milliseconds <= 30]).toEqual(["measured", true]);
+  const quick = tried("duration=5min");
+  expect([quick.found, quick.spent < 200]).toEqual(["extrapolated", true]);
 });
