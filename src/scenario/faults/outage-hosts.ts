@@ -25,10 +25,10 @@ export function namesInCell(cell: string, cells: ReadonlySet<string>, names: Nod
 
 /**
  * Gives the hosts of a log to nodes as the names of a graph are: `node-3` is node 3, and other names take nodes in
- * alphabetical order, within their site or group if all are named after one. The result has each spelling in `cells`,
- * with its node or with what is wrong. It is empty if the scenario knows any of the names, or names its nodes itself.
+ * alphabetical order, within their site or group if all are named after one. There are none if the scenario knows any
+ * of the names, or names its nodes itself.
  */
-export function nodesOfHosts(cells: readonly string[], names: NodeNames): Map<string, number | string> {
+export function nodesOfHosts(cells: readonly string[], names: NodeNames): Hosts {
   const spellings = [...new Set(cells)].filter((cell) => cell !== "");
   const known = names.known.filter((name) => name !== "all");
   // A misspelt site is no host.
@@ -57,4 +57,19 @@ export function nodesOfHosts(cells: readonly string[], names: NodeNames): Map<st
       return [host, node];
     }),
   );
+}
+
+/** Each spelling of a host, with its node or with what is wrong. */
+export type Hosts = ReadonlyMap<string, number | string>;
+
+/** Finds the nodes of a host, an id or a name, or says what is wrong. */
+export function nodeFinder(hosts: Hosts, names: NodeNames): (text: string) => readonly number[] | string {
+  // Files are joined by name, so beside a graph that numbers its nodes in its own way, a number is no id.
+  const hasNumberedGraph = names.ofGraph.some((name) => /^\d+$/.test(name));
+  return (text) => {
+    const [id, host] = [nodeIdIn(text), hosts.get(text)];
+    const isName =
+      id === undefined || names.ofGraph.includes(text) || (!/^\d/.test(text) && names.known.includes(text));
+    return typeof host === "string" ? host : names.seek(host ?? (isName ? text : hasNumberedGraph ? String(id) : id));
+  };
 }

@@ -1,6 +1,6 @@
 import { type Duration, hour, minute, second, type Time } from "../../kernel/time.ts";
 import { formatCount, formatDuration } from "../../kernel/units.ts";
-import { type NodeNames, nodeIdIn } from "../cluster/node-names.ts";
+import type { NodeNames } from "../cluster/node-names.ts";
 import type { ScenarioFile } from "../named-file.ts";
 import { mayBeSlip, nearestName } from "../nearest-name.ts";
 import { called, HeadedTable, type TableKind } from "../table/headed-table.ts";
@@ -9,7 +9,7 @@ import { cellText, failAt, type TableRow } from "../table/rows.ts";
 import { TimeReader } from "../table/times.ts";
 import { show } from "../written.ts";
 import { maxTimes, outageKinds } from "./fault-fields.ts";
-import { namesInCell, nodesOfHosts } from "./outage-hosts.ts";
+import { type Hosts, namesInCell, nodeFinder, nodesOfHosts } from "./outage-hosts.ts";
 import { type StateColumn, stateColumn } from "./outage-states.ts";
 import type { Fault } from "./settings.ts";
 
@@ -184,21 +184,20 @@ const tableKind: TableKind<Column> = {
 class OutageReader {
   readonly #table: HeadedTable<Column>;
   readonly #times: TimeReader<Column>;
-  readonly #hosts: ReadonlyMap<string, number | string>;
-  readonly #options: OutageOptions;
-  readonly #hasNumberedGraph: boolean;
+  readonly #nodes: (row: TableRow) => readonly number[];
+  readonly #by: OutageKind;
 
-  constructor(
-    table: HeadedTable<Column>,
-    times: TimeReader<Column>,
-    hosts: ReadonlyMap<string, number | string>,
-    options: OutageOptions,
-  ) {
-    this.#hosts = hosts;
+  constructor(table: HeadedTable<Column>, times: TimeReader<Column>, hosts: Hosts, { names, by }: OutageOptions) {
     this.#table = table;
     this.#times = times;
-    this.#options = options;
-    this.#hasNumberedGraph = options.names.ofGraph.some((name) => /^\d+$/.test(name));
+    this.#by = by;
+    const find = nodeFinder(hosts, names);
+    this.#nodes = (row) => {
+      const found = find(
+        table.text(row, "node") || this.#fail(row, "node", "a node id, or the name of a group or site"),
+      );
+      return typeof found === "string" ? failAt(row, table.index("node"), found) : found;
+    };
   }
 
   read(rows: readonly TableRow[]): Outage[] {
@@ -294,23 +293,9 @@ class OutageReader {
     this.#table.note(`${heading} differs by rounding, so start and end count`);
   }
 
-  #nodes(row: TableRow): readonly number[] {
-    const text = this.#table.text(row, "node");
-    if (text === "") this.#fail(row, "node", "a node id, or the name of a group or site");
-    const { names } = this.#options;
-    const id = nodeIdIn(text);
-    const isName =
-      id === undefined || names.ofGraph.includes(text) || (!/^\d/.test(text) && names.known.includes(text));
-    // Files are joined by name, so beside a graph that numbers its nodes in its own way, a number is no id.
-    const host = this.#hosts.get(text);
-    const name = host ?? (isName ? text : this.#hasNumberedGraph ? String(id) : id);
-    const found = typeof host === "string" ? host : names.seek(name);
-    return typeof found === "string" ? failAt(row, this.#table.index("node"), found) : found;
-  }
-
   #kind(row: TableRow): OutageKind {
     const text = this.#table.text(row, "kind");
-    const { by } = this.#options;
+    const by = this.#by;
     const kind = text === "" ? by : kindCalled(text);
     if (kind !== undefined) return kind;
     const heading = this.#table.heading("kind");

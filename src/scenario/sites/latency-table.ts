@@ -14,26 +14,19 @@ import { layoutOf } from "./latencies/layout.ts";
 import { readMatrix } from "./latencies/matrix.ts";
 import { readPairs } from "./latencies/pairs.ts";
 import { isLatencyHeader, placeRows, readPlaces } from "./latencies/places.ts";
-import { formatLatencies, implausibleLatencies, implausibleLoss } from "./latency-value.ts";
+import { formatLatencies } from "./latency-value.ts";
 import type { Sites } from "./settings.ts";
 
 /**
- * Reads latencies between sites from a table, which is either
- *
- * - a matrix, the row being where a packet comes from and the column where it goes, with the names of the sites above,
- *   at the side, or both, or with none;
- * - a list of pairs: a source, a destination, and one or several values; or
- * - a list of places with their coordinates.
- *
- * JSON may hold any of them. Values are round trips in milliseconds unless the table or `options` say otherwise. There and back may differ. What
- * is missing one way is taken from the other; what is missing both ways, from the shortest path over other sites.
- * `remarks` say so. `file` is for messages. Throws `ScenarioError` with all mistakes.
+ * Reads latencies between sites from a matrix, a list of pairs or a list of places, as a table or in JSON. Values are
+ * round trips in milliseconds unless the file or `options` say otherwise. Throws `ScenarioError` with all mistakes.
  */
 export function parseLatencyTable(file: string, text: string, options: LatencyTableOptions): Omit<Sites, "links"> {
   if (text.length > maxLength) {
     throw new ScenarioError({ file, line: 0, column: 0 }, "it is larger than 32 MiB, which no table of 1,000 sites is");
   }
-  const kind = { ...latencyTables, header: options.names && ("words" as const) };
+  const rate = (cells: readonly string[]) => Number(isLatencyHeader(cells));
+  const kind: GridKind = { rate, ofComment: 1, header: options.names && "words" };
   if (isJson(text)) {
     const { column, ...others } = options;
     const { path, ...grid } = readJsonGrid({ file, text }, kind, column);
@@ -44,17 +37,10 @@ export function parseLatencyTable(file: string, text: string, options: LatencyTa
   refuseGraphs(file, text);
   refuseConfidential({ file, text }, expected);
   const grid = readGrid({ file, text }, kind);
-  const decimal = options.decimal ?? statedMark(text);
-  return readSites(file, grid, `separated by ${separatorNames[grid.separator]}`, {
-    ...options,
-    ...(decimal && { decimal }),
-  });
+  const decimal = statedMark(text);
+  const format = `separated by ${separatorNames[grid.separator]}`;
+  return readSites(file, grid, format, { ...(decimal && { decimal }), ...options });
 }
-
-const latencyTables: GridKind = {
-  rate: (cells) => Number(isLatencyHeader(cells)),
-  ofComment: 1,
-};
 
 const expected = 'latencies between sites, such as a table with the columns "from,to,rtt_ms"';
 
@@ -88,7 +74,6 @@ function readSites(file: string, grid: Grid, format: string, options: LatencyTab
     throw new ScenarioError(start, 'there are no columns "lat" and "lon": leave "propagation" out');
   const sites = withoutGaps(cells.withZeros(written), options.within);
   const { limits = [] } = written;
-  const warnings = [...implausibleLatencies(sites, "table"), ...implausibleLoss(limits, sites.names)];
   const assumed = cells.assumed();
   const isUnnamed = layout.kind === "matrix" && header === undefined && layout.side === undefined && !options.names;
   return {
@@ -97,8 +82,7 @@ function readSites(file: string, grid: Grid, format: string, options: LatencyTab
     ...(assumed && { assumed }),
     ...(layout.kind === "pairs" && { naming: "rows" }),
     ...(isUnnamed && { naming: "invented" }),
-    remarks: [...cells.remarks(), ...sites.remarks, ...warnings],
-    warnings,
+    ...cells.remarksOn(sites, limits, sites.remarks),
     reading: `${file}: ${written.layout} ${format}, ${cells.describe()}; ${formatLatencies(sites)}`,
   };
 }

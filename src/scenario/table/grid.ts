@@ -1,7 +1,7 @@
 import type { NamedFile } from "../named-file.ts";
 import { nameFinder } from "../spelling.ts";
 import { isFigure, isWholeNumber, isWord } from "./cell-kinds.ts";
-import { countTitles, findHeader, sideOf } from "./header.ts";
+import { countTitles, findHeader, sideColumn } from "./header.ts";
 import { cellText, commentsAbove, readRows, type TableRow, textsOf, widthOf } from "./rows.ts";
 import type { Separator } from "./split-line.ts";
 import { isBodyRow, isUnitRow, openTable, refuseLongRow, type Vocabulary, withCorner } from "./table.ts";
@@ -37,14 +37,14 @@ export function readGrid(source: NamedFile, kind: GridKind): Grid {
     kind.check?.(row);
     rows.push(row);
   }
-  const grid = gridOf(rows, separator, kind);
+  const grid = gridOfRows(rows, separator, kind);
   // A note below a Markdown table may state its unit.
   const below = separator === "|" ? [source.text.slice(source.text.lastIndexOf("|") + 1)] : [];
   return { ...grid, titles: [...commentsAbove(source.text).map(({ text }) => text), ...grid.titles, ...below] };
 }
 
 /** Sorts rows into titles, header and body. */
-export function gridOf(written: readonly TableRow[], separator: Separator, kind: GridKind): Grid {
+export function gridOfRows(written: readonly TableRow[], separator: Separator, kind: GridKind): Grid {
   const rows = withoutMargin(written);
   const stated = kind.header === true ? rows[0] : undefined;
   const found = typeof kind.header === "boolean" ? stated : findHeader(rows, separator, kind.rate, !kind.header);
@@ -61,7 +61,7 @@ export function gridOf(written: readonly TableRow[], separator: Separator, kind:
   const isComplete = (row: TableRow) => isNamed(row) || kind.isComplete?.(row) === true;
   const body = below.filter((row) => row !== units && row !== indexName && isBodyRow(row, found, isComplete));
   const header = found && withCorner(found, body, kind.rate(textsOf(found)) > 0 && !body.every(isNamed));
-  return { separator, titles, header, units, body, side: header && sideOf(header, body) };
+  return { separator, titles, header, units, body, side: header && sideColumn(header, body) };
 }
 
 /** A spreadsheet's table need not begin in its first column, and its rows are filled up with empty cells. */
@@ -73,7 +73,7 @@ function withoutMargin(rows: readonly TableRow[]): readonly TableRow[] {
 }
 
 /** The name of a column with the unit below it, or else its number. */
-export function headingOf({ header, units }: Grid, column: number): string {
+export function columnHeading({ header, units }: Grid, column: number): string {
   const name = header?.fields[column]?.text;
   if (name === undefined || isWholeNumber(name)) return `column ${column + 1}`;
   return `${name} ${units ? cellText(units, column) : ""}`.trim();

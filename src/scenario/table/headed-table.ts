@@ -1,7 +1,7 @@
 import { formatCount } from "../../kernel/units.ts";
 import type { NamedFile } from "../named-file.ts";
 import { mayBeSlip, nearestName, suggestion } from "../nearest-name.ts";
-import { plainName } from "../spelling.ts";
+import { nameFinder, plainName } from "../spelling.ts";
 import { show } from "../written.ts";
 import { headingWords, ignoredColumns } from "./headings.ts";
 import { NumberReader, statedMark } from "./numbers.ts";
@@ -45,6 +45,8 @@ export class HeadedTable<Column extends string> {
   readonly header: TableRow;
   readonly #source: NamedFile;
   readonly #kind: TableKind<Column>;
+  readonly #columns: readonly Column[];
+  readonly #required: readonly Column[];
   readonly #separator: Separator;
   readonly #indexOf = new Map<Column, number>();
   readonly #used = new Set<number>();
@@ -58,6 +60,8 @@ export class HeadedTable<Column extends string> {
   constructor(source: NamedFile, kind: TableKind<Column>, named: Readonly<Record<string, string>> = {}) {
     this.#source = source;
     this.#kind = withHeadings(kind, named);
+    this.#columns = Object.keys(kind.columns) as Column[];
+    this.#required = this.#columns.filter((column) => !kind.optional?.includes(column));
     const rate = (cells: readonly string[]) => this.#knownAmong(cells);
     const vocabulary = { rate, ofComment: this.#required.length, hasText: kind.text !== undefined };
     const { separator, top, commented } = openTable(source, vocabulary);
@@ -71,7 +75,7 @@ export class HeadedTable<Column extends string> {
     this.header = separator.startsWith(" ") ? withCorner(header, body, true) : header;
     const headings = textsOf(this.header).slice(0, maxColumns);
     for (const name of Object.values(named)) {
-      if (!headings.some((heading) => isCalled(heading, name)))
+      if (nameFinder(headings)(name) < 0)
         failAt(this.header, 0, `no column is called ${show(name)}${suggestion(name, headings)}`);
     }
     this.#findColumns(headings);
@@ -180,14 +184,6 @@ export class HeadedTable<Column extends string> {
     return `${names.length > 1 ? "columns" : "column"} ${names.join(", ")}${separator}`;
   }
 
-  get #columns(): Column[] {
-    return Object.keys(this.#kind.columns) as Column[];
-  }
-
-  get #required(): Column[] {
-    return this.#columns.filter((column) => !this.#kind.optional?.includes(column));
-  }
-
   /** How many of the columns have a cell of their own among these. */
   #knownAmong(cells: readonly string[]): number {
     const headings = cells.slice(0, maxColumns);
@@ -246,16 +242,12 @@ function withHeadings<Column extends string>(
   const columns = Object.entries<Fit>(kind.columns).map(([column, usual]) => [
     column,
     (heading: string) => {
-      const [owner] = names.find(([, name]) => isCalled(heading, name)) ?? [];
+      const [owner] = names.find(([, name]) => plainName(heading) === plainName(name)) ?? [];
       if (owner !== undefined) return owner === column ? 0 : Number.POSITIVE_INFINITY;
       return usual(heading) + Number(column in named);
     },
   ]);
   return { ...kind, columns: Object.fromEntries(columns) };
-}
-
-function isCalled(heading: string, name: string): boolean {
-  return plainName(heading) === plainName(name);
 }
 
 function bestFits(headings: readonly string[], fit: Fit): { readonly indices: number[]; readonly rank: number } {

@@ -33,7 +33,7 @@ export function findHeader(
   const guesses = worded.filter(
     (row) => widthOf([row]) > 1 && top.indexOf(row) <= top.indexOf(numbers ?? row) && textsOf(row).some(isAboveFigure),
   );
-  const named = guesses.findLast((row) => sideOf(withCorner(row, below(row), false), below(row)) !== undefined);
+  const named = guesses.findLast((row) => sideColumn(withCorner(row, below(row), false), below(row)) !== undefined);
   const guess = guesses.findLast((row) => {
     // Above names, a row of words may be a pair that lacks its value, so titles must have fewer cells.
     const isAboveIds = isFigure(cellText(below(row)[0] ?? row, 0));
@@ -88,7 +88,7 @@ function numbersColumns(row: TableRow, body: readonly TableRow[]): boolean {
 }
 
 /** The column that repeats the names of the columns: at least half of them, or all if they are numbers. */
-export function sideOf(header: TableRow, body: readonly TableRow[]): number | undefined {
+export function sideColumn(header: TableRow, body: readonly TableRow[]): number | undefined {
   const columnOf = nameFinder(textsOf(header));
   const width = header.fields.length;
   const top = body.slice(0, sampleSize);
@@ -110,6 +110,9 @@ export function sideOf(header: TableRow, body: readonly TableRow[]): number | un
 /** The rows of words above a table without a header. A row of a triangle, or an edge without its weight, is none. */
 export function countTitles(rows: readonly TableRow[]): number {
   const top = rows.slice(0, sampleSize);
+  // Data sets begin with the number of their rows.
+  if (rows.length > 2 && rows[0] && textsOf(rows[0]).join() === `${rows.length - 1}` && widthOf(top.slice(1, 2)) > 1)
+    return 1;
   const first = top.find((row) => countFigures(row) > (widthOf(top.slice(-1)) > 3 ? 1 : 0));
   if (first === undefined || (top.length > 2 && top.every((row, index) => countFigures(row) === index))) return 0;
   const isTitle = (row: TableRow) =>

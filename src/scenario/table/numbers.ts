@@ -62,7 +62,7 @@ export class NumberReader {
   /** What was assumed. */
   readonly remarks: string[] = [];
   readonly #context: NumberContext;
-  #evidence: Evidence | undefined;
+  #evidence: ReturnType<typeof evidenceOf> | undefined;
 
   constructor(context: NumberContext) {
     this.#context = context;
@@ -116,13 +116,8 @@ export class NumberReader {
   }
 }
 
-interface Evidence {
-  /** The decimal marks of the numbers that can be read in one way only. */
-  readonly marks: ReadonlySet<DecimalMark>;
-  readonly hasWholeNumbers: boolean;
-}
-
-function evidenceOf(cells: Iterable<string>): Evidence {
+/** `marks` are the decimal marks of the numbers that can be read in one way only. */
+function evidenceOf(cells: Iterable<string>): { marks: Set<DecimalMark>; hasWholeNumbers: boolean } {
   const marks = new Set<DecimalMark>();
   let hasWholeNumbers = false;
   let count = 0;

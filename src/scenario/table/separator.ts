@@ -1,5 +1,5 @@
 import { isFigure } from "./cell-kinds.ts";
-import { commentsAbove, topOf } from "./rows.ts";
+import { commentsAbove, isComment, isDecoration, linesOf, sampleSize, separatorLine } from "./rows.ts";
 import { cellsOf, type Separator, separators } from "./split-line.ts";
 
 type Cells = readonly string[];
@@ -9,8 +9,12 @@ type Cells = readonly string[];
  * that splits the first lines most evenly.
  */
 export function separatorOf(text: string, rate: (cells: Cells) => number): Separator {
-  const { sample, stated } = topOf(text);
-  if (stated !== undefined) return stated;
+  const sample: string[] = [];
+  for (const { text: line } of linesOf(text)) {
+    const stated = separatorLine.exec(line)?.[1];
+    if (stated !== undefined) return stated as Separator;
+    if (!isDecoration(line) && !isComment(line) && sample.push(line) === sampleSize) break;
+  }
   const comments = commentsAbove(text).slice(-1);
   const split = (separator: Separator) => sample.map((line) => cellsOf(line, separator));
   const rated = separators.map((separator) => {

@@ -91,12 +91,8 @@ export function readAdjacencyMatrix(grid: GraphGrid): NamedGraph {
   const size = names.length;
   const isOdd = ({ cells, fields }: GraphRow) => cells.length > left + size || fields.length < left + size;
   const odd = rows.size === size && body.length === size ? body.find(isOdd) : (header ?? body[0]);
-  if (odd !== undefined)
-    failAt(
-      odd,
-      0,
-      `expected an adjacency matrix with as many rows as columns; if this is none, set cluster.overlay.format`,
-    );
+  const advice = "if this is none, set cluster.overlay.format";
+  if (odd !== undefined) failAt(odd, 0, `expected an adjacency matrix with as many rows as columns; ${advice}`);
   const graph = new NamedGraph("an adjacency matrix", true);
   for (const [node, name] of names.entries())
     if (graph.node(name) !== node && header) refuse(header, left + node, "another name");

@@ -23,7 +23,7 @@ export function judgeFirstRow(grid: GraphGrid, count: number | undefined): Judge
   // The numbers of nodes and of edges, each on a line of its own.
   if (cells.length === 1) {
     const body = rest.slice(next.cells.join() === `${rest.length - 1}` ? 1 : 0);
-    const isCount = [below, count, body.length].includes(Number(cells[0]));
+    const isCount = cells.every(isSize);
     return isCount && body.every(({ cells }) => cells.length > 1) ? { ...grid, body } : grid;
   }
   if (cells.slice(0, -1).every(isSize) && cells.at(-1) === `${rest.length}`) {

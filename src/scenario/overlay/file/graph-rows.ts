@@ -7,15 +7,12 @@ import { type Grid, readGrid } from "../../table/grid.ts";
 import { endsIn, headingWords } from "../../table/headings.ts";
 import { cellText, sampleSize, type TableRow, textsOf, widthOf } from "../../table/rows.ts";
 import { type Attributes, type NamedGraph, refuseGraph } from "./named-graph.ts";
+import type { GraphSettings } from "./schema.ts";
 
 /** What the scenario says about its graph file. */
-export interface GraphHints {
+export interface GraphHints extends Pick<GraphSettings, "format" | "header" | "ends"> {
   /** The cluster's number of nodes, if it is stated. */
   readonly count: number | undefined;
-  readonly format?: "edge-list" | "adjacency-list" | "adjacency-matrix";
-  readonly header?: boolean;
-  /** The columns of an edge's two ends, from 1. */
-  readonly ends?: readonly number[];
 }
 
 export interface GraphRow extends TableRow {
@@ -40,9 +37,10 @@ export function readGraphGrid({ file, text }: NamedFile, hints: GraphHints): Gra
     const bare = line.slice(0, /[\s,;]"?\{['"}]/.exec(line)?.index).replace(/ (?:--|<?->) /, "\t");
     return hasTuples ? bare.replace(/\([\d, ]+\)/g, '"$&"') : bare;
   });
-  const distinct: Set<string>[] = [];
+  // The columns of the nodes are not known yet, but the second holds some, also behind row numbers.
+  const nodes = new Set<string>();
   const check = (row: TableRow) => {
-    if (lines.length > maxNodes && exceedsNodeLimit(distinct, textsOf(row).slice(0, 16)))
+    if (!hints.ends && nodes.add(cellText(row, 1)).size > maxNodes + sampleSize)
       refuseGraph(file, tooManyNodes, row.line);
   };
   const isComplete = (row: TableRow) => cellText(row, 1) !== "";
@@ -78,18 +76,6 @@ export function dictionaryIn({ written }: GraphRow): Attributes {
 }
 
 export const tooManyNodes = `the graph has more than ${formatCount(maxNodes)} nodes, which is the limit for a cluster`;
-
-/**
- * Adds a row to the `distinct` cells of each column. Which two columns hold the nodes is not known yet, but if all
- * except one have too many, any two do.
- */
-function exceedsNodeLimit(distinct: Set<string>[], cells: readonly string[]): boolean {
-  for (const [column, cell] of cells.entries()) {
-    distinct[column] ??= new Set();
-    if (!/^\d*\.\d+$/.test(cell)) distinct[column].add(cell);
-  }
-  return distinct.filter(({ size }) => size > maxNodes + sampleSize).length >= Math.max(1, distinct.length - 1);
-}
 
 /** NumPy writes 4 as 4.000000000000000000e+00, and pandas as 4.0. */
 function plainNumber(text: string): string {

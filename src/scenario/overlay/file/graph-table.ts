@@ -7,7 +7,7 @@ import {
   readAdjacencyMatrix,
   readMultilineList,
 } from "./adjacency.ts";
-import { endsOf, readEdgeList } from "./edge-list.ts";
+import { endColumns, readEdgeList } from "./edge-list.ts";
 import { judgeFirstRow } from "./first-row.ts";
 import { type GraphGrid, type GraphHints, type GraphRow, nodesInColumns, readGraphGrid } from "./graph-rows.ts";
 import { NamedGraph, refuseGraph } from "./named-graph.ts";
@@ -20,12 +20,8 @@ export function readGraphTable(source: NamedFile, hints: GraphHints): NamedGraph
     refuseGraph(file, "this is a bipartite KONECT file, whose two sides share their numbers", 1);
   const format = hints.format ?? (hints.ends === undefined ? formatOf(source) : "edge-list");
   const grid = readGraphGrid(source, format === "adjacency-list" ? { header: false, ...hints } : hints);
-  if (hints.format === undefined && grid.header === undefined && isMetis(grid.body))
-    refuseGraph(
-      file,
-      "this is a METIS file; convert it to an edge list, or set cluster.overlay.format if it is not",
-      1,
-    );
+  const advice = "convert it to an edge list, or set cluster.overlay.format if it is not";
+  if (!hints.format && !grid.header && isMetis(grid.body)) refuseGraph(file, `this is a METIS file; ${advice}`, 1);
   const graph = graphIn(file, grid, { ...hints, ...(format && { format }) });
   graph.table = grid;
   // As SNAP and KONECT say it, or by arrows.
@@ -48,7 +44,7 @@ function graphIn(file: string, written: GraphGrid, { count, format, header, ends
   const isEdgeList =
     format !== undefined || grid.header !== undefined || grid.body.every(({ cells }) => cells.length === 2);
   const graph = isEdgeList
-    ? readEdgeList(grid, ends?.map((column) => column - 1) ?? endsOf(grid, count))
+    ? readEdgeList(grid, ends?.map((column) => column - 1) ?? endColumns(grid, count))
     : readPlainRows(file, grid, count);
   if ("remark" in grid) graph.remarks.unshift(`${grid.remark}`);
   return graph;
@@ -73,13 +69,8 @@ function readPlainRows(file: string, grid: GraphGrid, count: number | undefined)
   if ((mayBeLists && areLists) || (hasRowEach && isMutual(lists))) return adjacency;
   const [sources = [], targets = []] = lists;
   // PyTorch Geometric writes sources above targets. Unlike in an adjacency list, a row repeats nodes.
-  if (
-    lists.length === 2 &&
-    widths.size === 1 &&
-    hasRepeats &&
-    names.length > 4 &&
-    names.length === (count ?? names.length)
-  ) {
+  const isTransposed = lists.length === 2 && widths.size === 1 && hasRepeats && names.length > 4;
+  if (isTransposed && names.length === (count ?? names.length)) {
     const graph = new NamedGraph("an edge list in two rows");
     for (const [index, name] of sources.entries()) graph.connect(name, targets[index] ?? "");
     return graph;

@@ -64,7 +64,7 @@ export function mapNodes(
   return { indices, describe };
 }
 
-function ranksIn(order: readonly number[]): number[] {
+export function ranksIn(order: readonly number[]): number[] {
   const ranks = [...order];
   for (const [rank, node] of order.entries()) ranks[node] = rank;
   return ranks;

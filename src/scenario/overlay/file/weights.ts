@@ -8,7 +8,7 @@ import { latencyAlong, maxSites } from "../../sites/graph-sites.ts";
 import { LatencyCells } from "../../sites/latencies/cells.ts";
 import { columnAdvice, latencyColumns } from "../../sites/latencies/latency-column.ts";
 import { type Measurement, readMeasurements, sitesOfPair } from "../../sites/latencies/measurements.ts";
-import { formatLatencies, implausibleLatencies, implausibleLoss, readLatency } from "../../sites/latency-value.ts";
+import { formatLatencies, readLatency } from "../../sites/latency-value.ts";
 import type { Link, Sites } from "../../sites/settings.ts";
 import { siteNames } from "../../sites/site-names.ts";
 import type { WrittenGraph } from "../../sites/written-graph.ts";
@@ -20,7 +20,7 @@ import { cellText, commentsAbove } from "../../table/rows.ts";
 import { show } from "../../written.ts";
 import { walkOverlay } from "../graph.ts";
 import { type NamedGraph, refuseGraph } from "./named-graph.ts";
-import { nodeOrder, shownNames } from "./node-ids.ts";
+import { nodeOrder, ranksIn, shownNames } from "./node-ids.ts";
 import { weightSettings } from "./schema.ts";
 import type { OverlayFile, OwnNetwork } from "./settings.ts";
 
@@ -54,8 +54,7 @@ export function ownNetwork(overlay: OverlayFile): OwnNetwork {
   if (cutOff !== undefined) refuse(`no path leads ${pair}, so their latency is unknown`);
   const weights = weightNames(graph);
   const column = latencyColumn(overlay, weights);
-  const order = nodeOrder(graph);
-  const homes = graph.names.map((_, node) => order.indexOf(node));
+  const homes = ranksIn(nodeOrder(graph));
   const { written } = graph;
   if (written && weightSettings.every((name) => !(name in settings)) && isNetworkMap(written, column))
     return { sites: mapSites(overlay, written, homes), homes };
@@ -129,7 +128,6 @@ function weightedSites(overlay: OverlayFile, column: string, homes: readonly num
   if (links.some(({ from, to }) => from === to)) cells.note(`a self-loop gives the latency within its site`);
   const latency = latencyAlong(names.length, links, within);
   for (const link of links) latency[link.from * names.length + link.to] = link.latency;
-  const warnings = [...implausibleLatencies({ names, latency }, "table"), ...implausibleLoss(limits, names)];
   const assumed = cells.assumed() && `${show(column)} ${cells.assumed()}`;
   return {
     graphNodes: nodes,
@@ -137,8 +135,7 @@ function weightedSites(overlay: OverlayFile, column: string, homes: readonly num
     latency,
     links: null,
     limits,
-    remarks: [...cells.remarks(), ...warnings],
-    warnings,
+    ...cells.remarksOn({ names, latency }, limits),
     reading: `${source.file}: ${show(column)} as ${cells.describe()}; ${formatLatencies({ names, latency })}`,
     ...(assumed && { assumed }),
   };

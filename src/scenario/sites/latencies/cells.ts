@@ -1,7 +1,8 @@
 import { type Duration, millisecond } from "../../../kernel/time.ts";
 import { formatDuration, parseSpeed } from "../../../kernel/units.ts";
 import { defaults } from "../../defaults.ts";
-import { type Mistake, ScenarioError } from "../../scenario-error.ts";
+import { firstNames } from "../../overlay/file/named-graph.ts";
+import { type Mistake, maxMistakes, ScenarioError } from "../../scenario-error.ts";
 import { tidyName } from "../../spelling.ts";
 import {
   directionIn,
@@ -17,27 +18,12 @@ import { type DecimalMark, type NumberContext, NumberReader } from "../../table/
 import { cellText, placeOfField, type TableRow } from "../../table/rows.ts";
 import type { Separator } from "../../table/split-line.ts";
 import { show } from "../../written.ts";
-import { maxLatency, propagationDelay, readLatency } from "../latency-value.ts";
-import type { SiteLimit } from "../settings.ts";
+import { implausibleLatencies, implausibleLoss, maxLatency, propagationDelay, readLatency } from "../latency-value.ts";
+import type { DeclaredSites } from "../schema.ts";
+import type { SiteLimit, Sites } from "../settings.ts";
 
 /** What a scenario may say of a table, where the table itself does not. */
-export interface LatencyTableOptions {
-  /** What the values are: there and back, as ping measures it, or one way. */
-  readonly values?: "round-trip" | "one-way";
-  /** One-way latency between two hosts of a site for which the table says none. */
-  readonly within: Duration;
-  /** The names of the sites, for a matrix without them. */
-  readonly names?: readonly string[];
-  /** The column of a list that is meant. */
-  readonly column?: string;
-  /** The unit of numbers without one. */
-  readonly unit?: "ns" | "us" | "ms" | "s" | "km";
-  readonly decimal?: DecimalMark;
-  /** The layout of a table that has nothing but numbers. */
-  readonly layout?: "matrix" | "pairs";
-  /** Metres per second, for coordinates and distances. */
-  readonly propagation?: number;
-}
+export type LatencyTableOptions = Omit<Extract<DeclaredSites, { rtt: unknown }>, "rtt">;
 
 /** What a table says. */
 export interface WrittenLatencies {
@@ -74,7 +60,6 @@ export class LatencyCells {
   #origin = "assumed";
   #isAmbiguous = false;
   #hasBareNumbers = false;
-  #missingZeros = 0;
   readonly #zeros: SitePair[] = [];
 
   /** `titles`: the text around the table. `setting`: how a user states the decimal mark. */
@@ -125,15 +110,10 @@ export class LatencyCells {
       values ?? directionIn(heading) ?? this.#titles.map(directionIn).find((each) => each === "round-trip");
     this.#isOneWay = (stated ?? usual) === "one-way";
     this.#hasDirection = stated !== undefined;
-    const [title] = this.#titles.filter((each) => directionIn(each) === "one-way");
     const isRoundTrip = [heading, ...this.#titles].some((each) => /rtt|round.?trip/i.test(each));
-    if (values === undefined && !this.#isOneWay && title !== undefined && !isRoundTrip) {
-      this.note(
-        `the values are halved as round trips, though the text above them says one way; "values: one-way" keeps them`,
-      );
-    } else if (values === "round-trip" && directionIn(heading) === "one-way") {
-      this.note(`the values are halved as round trips, though their header says one way; "values: one-way" keeps them`);
-    }
+    const texts = values !== undefined ? [heading] : isRoundTrip ? [] : this.#titles;
+    if (!this.#isOneWay && texts.some((each) => directionIn(each) === "one-way"))
+      this.note(`the values are halved as round trips, though the file says one way; "values: one-way" keeps them`);
   }
 
   /** One way; undefined for no value, and for 0, which `withZeros` settles. */
@@ -181,20 +161,18 @@ export class LatencyCells {
     const pairs = colocatedPairs(names, written.latency, this.#zeros);
     const latency = [...written.latency];
     for (const [a, b] of pairs) latency[a * names.length + b] = latency[b * names.length + a] = within;
-    const sites = [...new Set(pairs.flat())].map((site) => show(names[site]));
-    const some = `${sites.slice(0, 4).join(", ")}${sites.length > 4 ? ", …" : ""}`;
-    if (pairs.length > 0)
-      this.note(
-        `sites listed at 0 (${some}) are ${formatDuration(within)} apart, as within a site; -1 would mean no value`,
-      );
-    this.#missingZeros = this.#zeros.length - pairs.length;
+    const sites = firstNames([...new Set(pairs.flat())].map((site) => names[site] ?? ""));
+    const apart = `${formatDuration(within)} apart, as within a site`;
+    if (pairs.length > 0) this.note(`sites listed at 0 (${sites}) are ${apart}; -1 would mean no value`);
+    const zeros = this.#zeros.length - pairs.length;
+    if (zeros > 0) this.note(`0 between two sites, in ${zeros} ${zeros === 1 ? "cell" : "cells"}: no value`);
     return { ...written, latency };
   }
 
-  remarks(): string[] {
-    const zeros = this.#missingZeros;
-    const none = zeros === 0 ? [] : [`0 between two sites, in ${zeros} ${zeros === 1 ? "cell" : "cells"}: no value`];
-    return [...this.#remarks, ...this.#numbers.remarks, ...none];
+  /** What was assumed, then `others`, then what is implausible about the result. */
+  remarksOn(sites: Pick<Sites, "names" | "latency">, limits: readonly SiteLimit[], others: readonly string[] = []) {
+    const warnings = [...implausibleLatencies(sites, "table"), ...implausibleLoss(limits, sites.names)];
+    return { warnings, remarks: [...this.#remarks, ...this.#numbers.remarks, ...others, ...warnings] };
   }
 
   /** "round trips in ms (assumed)" */
@@ -236,9 +214,6 @@ export class LatencyCells {
     }
   }
 }
-
-/** Ten are shown, and the others counted. */
-const maxMistakes = 1000;
 
 export type SitePair = readonly [from: number, to: number];
 

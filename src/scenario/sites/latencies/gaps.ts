@@ -12,12 +12,12 @@ export function withoutGaps({ place, names, latency }: WrittenLatencies, within:
   const size = names.length;
   const filled = [...latency];
   const pairs = (size * (size - 1)) / 2;
-  const silent: number[] = [];
+  let silent = 0;
   let mirrored = 0;
   let unknown = 0;
   for (let from = 0; from < size; from++) {
     if (!latency[from * size + from]) {
-      silent.push(from);
+      silent++;
       filled[from * size + from] = within;
     }
     for (let to = 0; to < from; to++) {
@@ -28,19 +28,12 @@ export function withoutGaps({ place, names, latency }: WrittenLatencies, within:
       filled[to * size + from] = back ?? there;
     }
   }
-  if (silent.length > 0) {
-    remarks.push(
-      `${silent.length} of ${size} sites have no latency between their own nodes; assuming ${formatDuration(within)} one way`,
-    );
-  }
-  if (mirrored > 0)
-    remarks.push(
-      `${mirrored} of ${pairs} ${pairs === 1 ? "pair" : "pairs"} with a latency one way only: the same for the other`,
-    );
+  const ofPairs = `of ${pairs} ${pairs === 1 ? "pair" : "pairs"}`;
+  const assuming = `assuming ${formatDuration(within)} one way`;
+  if (silent > 0) remarks.push(`${silent} of ${size} sites have no latency between their own nodes; ${assuming}`);
+  if (mirrored > 0) remarks.push(`${mirrored} ${ofPairs} with a latency one way only: the same for the other`);
   if (unknown > 0) {
-    remarks.push(
-      `${unknown} of ${pairs} ${pairs === 1 ? "pair" : "pairs"} without a latency: that of the shortest path over other sites`,
-    );
+    remarks.push(`${unknown} ${ofPairs} without a latency: that of the shortest path over other sites`);
     fillByShortestWays(filled, names, place);
   }
   return { names, latency: filled.map((value) => value ?? within), remarks };

@@ -13,11 +13,7 @@ export type PairsLayout = Grid & { readonly kind: "pairs"; readonly from: number
 export type MatrixLayout = Grid & { readonly kind: "matrix" };
 
 /** Tells a matrix from a list of pairs: by the scenario, or else by the header, or else by the cells. */
-export function layoutOf(written: Grid, cells: LatencyCells): PairsLayout | MatrixLayout {
-  // Data sets begin with the number of their rows.
-  const [count, ...rest] = written.body;
-  const isCounted = count !== undefined && rest.length > 1 && textsOf(count).join() === `${rest.length}`;
-  const grid = isCounted ? { ...written, body: rest } : written;
+export function layoutOf(grid: Grid, cells: LatencyCells): PairsLayout | MatrixLayout {
   const { header, body } = grid;
   const { layout, column, names } = cells.options;
   const headings = header === undefined ? [] : textsOf(header);

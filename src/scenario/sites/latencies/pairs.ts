@@ -2,7 +2,7 @@ import { suggestion } from "../../nearest-name.ts";
 import { NamedGraph } from "../../overlay/file/named-graph.ts";
 import { nameFinder, plainName } from "../../spelling.ts";
 import { isNumberCell, isValueCell } from "../../table/cell-kinds.ts";
-import { checkWidths, hasRowNumbers, headingOf } from "../../table/grid.ts";
+import { checkWidths, columnHeading, hasRowNumbers } from "../../table/grid.ts";
 import { endsIn, isOtherMeasure, latencyRank, timeUnitOf } from "../../table/headings.ts";
 import { cellText, failAt, type TableRow, textsOf, widthOf } from "../../table/rows.ts";
 import { show } from "../../written.ts";
@@ -23,7 +23,7 @@ export function readPairs(layout: PairsLayout, first: TableRow, cells: LatencyCe
     isOfValues,
   );
   const column = valueColumn(layout, columns, first, cells);
-  const heading = headingOf(layout, column);
+  const heading = columnHeading(layout, column);
   const advice = 'if it is, write the header "from,to,rtt" or "layout: pairs"';
   if (cells.options.layout === undefined && cells.options.column === undefined && isOtherTable(layout, heading))
     failAt(first, 0, `this does not look like latencies between sites; ${advice}`);
@@ -32,7 +32,7 @@ export function readPairs(layout: PairsLayout, first: TableRow, cells: LatencyCe
   if (names.length > maxSites) failAt(first, 0, `expected at most ${maxSites} sites, found ${names.length}`);
   // In JSON, `units` holds the keys above the table, which describe only the latencies.
   const named = units?.line === 0 ? { ...layout, units: undefined } : layout;
-  const others = new Map(columns.map((index) => [index, headingOf(named, index)]));
+  const others = new Map(columns.map((index) => [index, columnHeading(named, index)]));
   for (const [index, name] of others) if (index === column || name === "") others.delete(index);
   const { latencies, limits } = readMeasurements(rows, { column, others }, cells);
   const latency = names.flatMap((_, from) => names.map((_, to) => latencies.get(from * maxSites + to)));
@@ -98,12 +98,9 @@ function valueColumn(
     failAt(first, first.fields.length, "expected a column with latencies, found none");
   if (only === undefined)
     return failAt(first, numeric[0] ?? 0, `no column is named as a latency; ${columnAdvice(names)}`);
-  if (other !== undefined) {
-    const advice = `Say "column: ${nameOf(only)}"; columns with numbers: ${names.join(", ")}`;
-    failAt(first, only, `which column has the latencies? ${advice}`);
-  }
-  if (clean.length > 1 && header !== undefined) {
+  const advice = `Say "column: ${nameOf(only)}"; columns with numbers: ${names.join(", ")}`;
+  if (other !== undefined) failAt(first, only, `which column has the latencies? ${advice}`);
+  if (clean.length > 1 && header)
     cells.note(`the column ${show(nameOf(only))} is taken, of ${clean.length} with numbers`);
-  }
   return only;
 }

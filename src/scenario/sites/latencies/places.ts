@@ -38,7 +38,7 @@ function columnsOf(headings: readonly string[], pattern: RegExp): number[] {
 
 /** Whether these are the headings of a list of places. A list of pairs may have coordinates too. */
 export function namesCoordinates(headings: readonly string[]): boolean {
-  return [latitude, longitude].every(({ heading }) => columnsOf(headings, heading).length === 1) && !endsIn(headings);
+  return !endsIn(headings) && [latitude, longitude].every(({ heading }) => columnsOf(headings, heading).length === 1);
 }
 
 /** Whether these are the headings of a list of pairs or of places. */
@@ -49,10 +49,8 @@ export function isLatencyHeader(headings: readonly string[]): boolean {
 /** The header and rows of a list of places; null for another table. In a matrix, "LAT" and "LON" are sites. */
 export function placeRows({ header, body, side }: Grid): Rows | null {
   if (header !== undefined) {
-    const isUnits = (row: TableRow) => textsOf(row).every((text) => /^\W*(?:deg(?:rees)?)?\W*$/.test(text));
-    return side === undefined && namesCoordinates(textsOf(header))
-      ? [header, ...body.filter((row) => !isUnits(row))]
-      : null;
+    const rows = body.filter((row) => !/^(?:\W|deg(?:rees)?)*$/.test(textsOf(row).join()));
+    return side === undefined && namesCoordinates(textsOf(header)) ? [header, ...rows] : null;
   }
   // Three or more rows of a name and two fractions are neither a matrix nor a list of pairs.
   const isPlace = ([name = "", ...numbers]: string[]) =>
