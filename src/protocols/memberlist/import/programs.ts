@@ -11,7 +11,7 @@ export interface ConfiguredProgram {
   readonly reasons: readonly (readonly [RegExp, string])[];
 }
 
-const addresses = "addresses are not simulated; `cluster.nodes` and `cluster.join` say who joins whom";
+const addresses = "addresses are not simulated, but fixed ones are counted in `cluster.join`";
 const nodeNames = "names differ by node; set their length as `protocol.nameSize`";
 
 export const dskitProgram: ConfiguredProgram = {
