@@ -50,7 +50,8 @@ for (const name of names) {
     costOf(name, usual, repository),
     costOf(name, tenfold, repository),
     costOf("plain", tenfold, repository),
-    options.against === undefined ? null : costOf(name, tenfold, resolve(options.against)),
+    // The other checkout may lack the feature.
+    options.against === undefined ? null : costOf(name, tenfold, resolve(options.against)).catch(() => null),
   ]);
   console.error(`${name}: ${small.cpu.toFixed(1)} s and ${large.cpu.toFixed(1)} s, beside ${plain.cpu.toFixed(1)} s`);
   measured.push({ name, small, large, plain, other });

@@ -23,7 +23,7 @@ const sites = ["eu", "us", "asia"];
 /**
  * Each node publishes its keys for some rounds. The seed draws the latencies, the period and the size of the values.
  *
- * @type {(size: Size) => { version: 2, workload: Record<string, unknown>[] } & Record<string, unknown>}
+ * @type {(size: Size) => { version: 2, network: object, workload: Record<string, unknown>[] } & Record<string, unknown>}
  */
 export function plainScenario({ nodes, keys, rounds, seed }) {
   const random = seedrandom(`features ${seed}`);
@@ -109,7 +109,7 @@ const tuning = { tune: { minimize: "bytes.wire", runs: 14, confirm: 2, "protocol
  *
  * @type {(plain: ReturnType<typeof plainScenario>) => Row[]}
  */
-export const rowsOf = ({ workload }) => [
+export const rowsOf = ({ network, workload }) => [
   { name: "plain" },
   { name: "run, with charts and page", command: "run s.yaml --jobs 1" },
   { name: "run, from the cache", command: "run s.yaml --json", after: "run s.yaml --json" },
@@ -146,6 +146,7 @@ export const rowsOf = ({ workload }) => [
     name: "one key, many writers",
     fields: { workload: workload.map((one) => ({ ...one, key: "leader", from: "all" })) },
   },
+  { name: "zones", fields: { network: { ...network, zones: 3 } } },
   { name: "regional policy", fields: { protocol: { policy: "regional" } } },
   { name: "overlay from a file", fields: { nodes: undefined, cluster: { overlay: { file: "graph.csv" } } } },
   { name: "latencies from a file", fields: { network: { sites: { rtt: "latencies.csv" } } } },

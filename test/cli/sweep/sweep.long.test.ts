@@ -28,7 +28,7 @@ const files = ["report.html", "summary.md", "sweep.csv", "sweep.json"];
 const report = (folder: string, out = "reports") =>
   files.map((file) => read(folder, `${out}/tiny-sweep/${file}`).replaceAll(folder, ""));
 
-/** A simulator that counts its runs, and does something before each. */
+/** A simulator that counts its runs, and does something before each. Those repeated for pages are left out. */
 function watched(before: (seed: number, nodes: number, runs: number) => void = () => {}) {
   const inline = createInlineSimulator();
   let runs = 0;
@@ -40,8 +40,12 @@ function watched(before: (seed: number, nodes: number, runs: number) => void = (
       before(job.seed, job.scenario.cluster.nodes.length, ++runs);
       return inline.summarize(job, onProgress);
     },
+    async simulate(job, onProgress) {
+      before(job.seed, job.scenario.cluster.nodes.length, ++runs);
+      return inline.simulate(job, onProgress);
+    },
   };
-  return { createSimulator: async () => simulator, runs: () => runs };
+  return { createSimulator: async ({ min }: { min: number }) => (min === 0 ? inline : simulator), runs: () => runs };
 }
 
 describe("sweep", () => {
@@ -54,7 +58,7 @@ describe("sweep", () => {
     expect(err).toBe(`tiny: 6 points × 2 seeds = 12 runs
 cluster.nodes             2, 3, 4
 protocol.highWaterStamps  full; delta
-to do                     12 runs, about 17 s on 1 thread
+to do                     12 runs, about 1 s on 1 thread
 `);
     expect(out).toMatch(/^tiny: 6 points × 2 seeds \(1–2\): 12 runs; cockroach-2\.1 /);
     expect(out).toMatch(/\n {2}report: reports\/tiny-sweep\n$/);

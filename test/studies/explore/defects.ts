@@ -49,8 +49,8 @@ const changes: readonly (readonly [file: string, name: string, from: string, to:
   [
     "store/infostore",
     "the first delta has what the peer knows",
-    "this.#isNews(this.#held.infoAt(key), remote)",
-    "this.#read(key).originStamp >= this.#records.stampMaps.get(remote, this.#read(key).nodeId)",
+    "this.lackedUnder(key, remote) !== noInfo",
+    "this.heldUnder(key) !== noInfo && this.#read(key).originStamp >= this.#records.stampMaps.get(remote, this.#read(key).nodeId)",
   ],
   [
     "store/infostore",
