@@ -69,6 +69,11 @@ describe("common forms of one matrix", () => {
       "as pandas prints a pivot table",
       `dst us eu ap\nsrc\nus,${first}\neu,${second}\nap,${third}`.replaceAll(",", "  "),
     ],
+    ["with pandas' two levels of columns", `,rtt_ms,rtt_ms,rtt_ms\n${square("dst").replace("\n", "\nsrc,,,\n")}`],
+    [
+      "whose corner puts the senders on top",
+      "To \\ From,us,eu,ap\nus,5.6,68.5,190.4\neu,68.2,3.1,121.7\nap,190.1,122,2.2",
+    ],
     ["below a title that speaks of from and to", `From site to site\n${square("x").replaceAll(",", " ")}`],
     ["with names above alone", `us,eu,ap\n${values}`],
     ["with names at the side alone", `us,${first}\neu,${second}\nap,${third}\n`],
@@ -95,6 +100,11 @@ describe("common forms of one matrix", () => {
     `March 2026\n;${numbered.replaceAll(",", ";").replaceAll(".", ",")}`,
   ])("with numbers as site names: %j", (text) => {
     expect(read(text)).toEqual({ names: ["site-1", "site-2", "site-3"], milliseconds: three, remarks: [] });
+  });
+
+  test.each(["All", "Total", "mean"])("with a row and a column called %s, as in a pivot table", (name) => {
+    const text = `src,us,eu,ap,${name}\nus,${first},88\neu,${second},64\nap,${third},105\n${name},88,64,104,86\n`;
+    expect(read(text)).toMatchObject({ names: ["us", "eu", "ap"], milliseconds: three });
   });
 
   test("with a column of notes, which is ignored with a remark", () => {
@@ -154,6 +164,17 @@ describe("missing values in a matrix", () => {
 });
 
 describe("a list of pairs", () => {
+  test.each([
+    ",,0\na,b,20\nb,c,40",
+    "src,dst,0\na,b,20\nb,c,40",
+    ",level_0,level_1,0\n0,a,b,20\n1,b,c,40",
+    ",,rtt_us,rtt_us\n,,mean,max\nsrc,dst,,\na,b,20000,31000\nb,c,40000,52000",
+    ",rtt_us,rtt_us\ndst,b,c\nsrc,,\na,20000,\nb,,40000",
+  ])("as pandas writes a series or an aggregate: %j", (text) => {
+    const { names, milliseconds } = read(text);
+    expect(["b", "c"].map((name) => milliseconds[names.indexOf("a")][names.indexOf(name)])).toEqual([10, 30]);
+  });
+
   test("with one value for each pair", () => {
     const text =
       "source,destination,avg_ms\nus-east-1,eu-west-1,68.2\nus-east-1,ap-south-1,190.1\neu-west-1,us-east-1,68.5\n";

@@ -15,9 +15,10 @@ export function namesInCell(cell: string, cells: ReadonlySet<string>, names: Nod
   const isName = (word: string) =>
     /^[\w.:-]*[\d.-][\w.:-]*$/.test(word) || (word !== cell && cells.has(word)) || isKnown(word);
   if (!/[\s,;|]|^\[/.test(cell) || isKnown(cell)) return [cell];
-  const parts = cell.replace(/^\[(.*)\]$/, (_, list) => list.replace(/['"]/g, "")).split(/\s*[;|\n]\s*/);
-  return parts.filter(Boolean).flatMap((part) => {
-    const [items, words] = [part.split(/\s*,\s*/).filter(Boolean), part.split(/[\s,]+/).filter(Boolean)];
+  const split = (text: string, separator: RegExp) => text.split(separator).flatMap((each) => each.trim() || []);
+  const list = cell.replace(/^\[(.*)\]$/, (_, inside) => inside.replace(/['"]/g, ""));
+  return split(list, /[;|\n]/).flatMap((part) => {
+    const [items, words] = [split(part, /,/), split(part, /[\s,]/)];
     if (items.every((item) => /^[^\s\p{Lu}[\]]+$/u.test(item) || isName(item))) return items;
     return words.every(isName) ? words : part;
   });

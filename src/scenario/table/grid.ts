@@ -45,7 +45,7 @@ export function readGrid(source: NamedFile, kind: GridKind): Grid {
 
 /** Sorts rows into titles, header and body. */
 export function gridOfRows(written: readonly TableRow[], separator: Separator, kind: GridKind): Grid {
-  const rows = withoutMargin(written);
+  const rows = withPlainHeader(withoutMargin(written), kind);
   const stated = kind.header === true ? rows[0] : undefined;
   const found = typeof kind.header === "boolean" ? stated : findHeader(rows, separator, kind.rate, !kind.header);
   const start = found ? rows.indexOf(found) : kind.header === false ? 0 : countTitles(rows);
@@ -70,6 +70,30 @@ function withoutMargin(rows: readonly TableRow[]): readonly TableRow[] {
   for (const { fields } of rows) for (const [index, { text }] of fields.entries()) if (text !== "") filled.add(index);
   if (rows.every(({ fields }) => fields.every((_, index) => filled.has(index)))) return rows;
   return rows.map((row) => ({ ...row, fields: row.fields.filter((_, index) => filled.has(index)) }));
+}
+
+/** Rewrites the two headers that pandas does not write as one row of words. */
+function withPlainHeader(rows: readonly TableRow[], { rate }: GridKind): readonly TableRow[] {
+  const [first, second, third] = rows;
+  if (first === undefined || second === undefined || widthOf([first]) < 3) return rows;
+  const top = textsOf(first);
+  const renamed = (row: TableRow, names: readonly string[]) => ({
+    ...row,
+    fields: row.fields.map((field, index) => ({ ...field, text: names[index] || field.text })),
+  });
+  // The values of a series without a name stand below "0".
+  const named = [...top.slice(0, -1), "value"];
+  if (top.at(-1) === "0" && !named.some(isFigure) && (top[0] === "" || rate(named) > 0))
+    return [renamed(first, named), ...rows.slice(1)];
+  // Columns of two levels: the measure above each, their own names, and a row with only the names of the index.
+  const measures = top.filter(Boolean);
+  const index = third === undefined ? [] : textsOf(third).slice(0, top.length - measures.length);
+  const isOfIndex =
+    index.length > 0 && index.every(isWord) && third?.fields.slice(index.length).every(({ text }) => !text);
+  if (!isOfIndex || new Set(measures).size > 1 || textsOf(second).some(isFigure)) return rows;
+  // The measure may state the unit, which is looked for in a matrix's corner and in a list's headings.
+  const headings = textsOf(second).map((name, at) => index[at] ?? `${measures[0]} ${name}`);
+  return [renamed(second, index.length === 1 ? measures.slice(0, 1) : headings), ...rows.slice(3)];
 }
 
 /** The name of a column with the unit below it, or else its number. */
