@@ -22,7 +22,7 @@ describe("check", () => {
   function checkWith(auto, update = false) {
     const folder = { fileOf: String, isInTable: () => false, read: () => baselineWith(auto), shown: null };
     const request = { files: ["s.yaml"], overrides: [], baselines: null, update };
-    return planChecks(request, folder, { cwd: folderWith({ "s.yaml": text }) })[0];
+    return planChecks(request, folder, { cwd: folderWith({ "s.yaml": text }) }).planned[0];
   }
 
   const planned = (auto, update = false) => checkWith(auto, update).loaded.scenario;

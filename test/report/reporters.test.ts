@@ -111,7 +111,7 @@ describe("the overview", () => {
 
 describe("a run that is cheaper because it delivered less", () => {
   const all = [madeChecks.split!()];
-  const page = () => checkPage(all, { recording: "none", commandOf: () => "" }).body.text.replaceAll("\u00A0", " ");
+  const page = () => checkPage(all, "none").body.text.replaceAll("\u00A0", " ");
 
   test.each([
     ["text", () => checkedText(all, "none")],

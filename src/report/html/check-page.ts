@@ -1,5 +1,5 @@
 import { type CheckedScenario, failsCheck, type Recording } from "../check/checked.ts";
-import { detailsOf, suspectSeed } from "../check/details.ts";
+import { detailsOf, replaySeed } from "../check/details.ts";
 import { largestChanges, overallOf } from "../check/overall.ts";
 import {
   deliveryCaveat,
@@ -17,17 +17,11 @@ import { html, type Markup } from "./markup.ts";
 import type { Page } from "./page.ts";
 import { scorecardBlock } from "./scorecard-table.ts";
 
-/** Shows the run of a scenario with this seed. */
-type CommandOf = (checked: CheckedScenario, seed: number) => string;
-
 /**
  * The results of a check as a page: a list of the scenarios, the worst first, each with bars for before and after, and
  * its details, which are unfolded if it is the only one.
  */
-export function checkPage(
-  all: readonly CheckedScenario[],
-  { recording, commandOf }: { readonly recording: Recording; readonly commandOf: CommandOf },
-): Page {
+export function checkPage(all: readonly CheckedScenario[], recording: Recording): Page {
   const rows = overviewOf(all, recording);
   const title = `${rows.some(({ fails }) => fails) ? "Check failed. " : ""}${countOf(all.length, "scenario")}: ${formatStates(rows)}`;
   const bandwidth = formatBandwidth(all);
@@ -38,17 +32,17 @@ export function checkPage(
     body: html`
 <header class="intro"><h1>${title}</h1></header>
 <p class="note">Upper bar: the baseline; lower bar: now.</p>
-<div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, rows.length === 1, recording, commandOf))}</div>
+<div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, rows.length === 1, recording))}</div>
 ${bandwidth === null ? null : html`<div class="verdict"><p>Bandwidth: ${codeInText(bandwidth)}</p></div>`}`,
   };
 }
 
-function entry(row: OverviewRow, id: string, isOpen: boolean, recording: Recording, commandOf: CommandOf): Markup {
+function entry(row: OverviewRow, id: string, isOpen: boolean, recording: Recording): Markup {
   const { checked, state, fails, cells, note } = row;
   return html`<details class="checked" data-name="${checked.name} ${checked.file}" data-tags="${tagsOf(row).join()}"${isOpen ? html` open` : null}>
 <summary><span class="scenario"><span class="state is-${fails ? "failed" : state.replace(" ", "-")}">${state}</span> <strong id="${id}">${checked.name}</strong>${note === "" ? null : html`<span class="note ${fails || deliveryCaveat(checked) ? "worse" : ""}">${codeInText(note)}</span>`}</span>
 ${cells.map((cell) => bars(cell.title, cell))}</summary>
-${checked.subject === undefined ? null : html`<p class="note">${[checked.subject, checked.method].filter(Boolean).join("; ")}</p>`}${details(checked, id, recording, commandOf)}
+${checked.subject === undefined ? null : html`<p class="note">${[checked.subject, checked.method].filter(Boolean).join("; ")}</p>`}${details(checked, id, recording)}
 </details>\n`;
 }
 
@@ -77,10 +71,10 @@ function bars(title: string, { before, after, change, direction }: OverviewCell)
   return html`<span class="bars"><span class="title">${title} <strong class="${direction}">${change}</strong></span>${after === null ? "–" : [bar(before, "before"), bar(after, direction)]}</span>`;
 }
 
-function details(checked: CheckedScenario, id: string, recording: Recording, commandOf: CommandOf): Markup {
-  const { file, seeds, expectations, comparison, divergence, failed } = checked;
+function details(checked: CheckedScenario, id: string, recording: Recording): Markup {
+  const { file, seeds, expectations, divergence, failed } = checked;
   const { scorecard, verdict, commands, more, changes } = detailsOf(checked, recording);
-  const seed = failed[0]?.seed ?? divergence?.seed ?? (comparison && suspectSeed(comparison)) ?? seeds[0] ?? 1;
+  const seed = failed[0]?.seed ?? replaySeed(checked) ?? divergence?.seed ?? seeds[0] ?? 1;
   const met = expectations.flatMap(({ met, label, words }) => (met ? `meets ${label}: ${words}` : []));
   const lines = [...met, ...more, ...commands.filter((line) => !line.startsWith("replay:"))];
   return html`${scorecard && scorecardBlock(scorecard, `scorecard of ${checked.name}`)}
@@ -88,5 +82,5 @@ function details(checked: CheckedScenario, id: string, recording: Recording, com
 ${changeTable(id, changes)}
 <h2>Look into <code>${file}</code></h2>
 ${lines.length === 0 ? null : html`<pre tabindex="0">${lines.join("\n")}</pre>`}
-${commandBlock(commandOf(checked, seed))}`;
+${checked.commands ? commandBlock(`${checked.commands.replay(seed)} --open`) : null}`;
 }

@@ -116,7 +116,7 @@ describe("every output", () => {
     checkedJunit(all, recording),
     checkedGithub(all, recording),
     checkedJson(all, recording),
-    JSON.stringify(checkPage(all, { recording, commandOf: () => "" }).body),
+    JSON.stringify(checkPage(all, recording).body),
   ];
   const marks = [/^RECORD AGAIN/m, /check failed/, /<failure/, /^::error/, /"outcome": "changed"/, /is-failed/];
 

@@ -47,7 +47,7 @@ describe.skipIf(isMissing)("at 390 px", () => {
   test("the page of a check lists the worst first, and filters by result and name", async () => {
     const file = join(folderWith(), "check.html");
     const all = Object.values(madeChecks).map((make) => make());
-    writeFileSync(file, renderPage(pageTemplate(), checkPage(all, { recording: "none", commandOf: () => "run" })));
+    writeFileSync(file, renderPage(pageTemplate(), checkPage(all, "none")));
     const page = await onPhone(file);
     const shown = () => page.locator(".checked:visible .scenario strong").allTextContents();
     expect((await shown())[0]).toBe("failed-run");
@@ -72,9 +72,11 @@ describe.skipIf(isMissing)("at 390 px", () => {
       faster: text(19, 9),
     }))
       writeFileSync(join(folder, `${name}.yaml`), all);
-    await gossipsim(folder, check);
+    const { out } = await gossipsim(folder, check);
     const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
     await page.goto(`file://${folder}/reports/report.html`);
+    const [, replay] = /replay: (.*--set warmup=.*)/.exec(out)!;
+    expect(await page.locator(".command").allTextContents()).toContain(`${replay} --open`);
     const last = (await page.locator(".checked").last().boundingBox())!;
     expect(last.y + last.height).toBeLessThan(800);
     const shown = async () => (await page.locator(".checked:visible .scenario strong").allTextContents()).sort();
