@@ -71,8 +71,8 @@ describe.skipIf(lacksTool("chromium"))("the playground in Chromium", () => {
   const columns = () => cells(".pins thead .number");
   const row = (label: string) => cells(`.pins tr:has(th:text-is("${label}")) td`);
 
-  async function open(folder: string, width = 1400) {
-    expect(await gossipsim(folder, ["play", "s.yaml"])).toMatchObject({ code: 0, out: "playground.html\n" });
+  async function open(folder: string, width = 1400, files = ["s.yaml"]) {
+    expect(await gossipsim(folder, ["play", ...files])).toMatchObject({ code: 0, out: "playground.html\n" });
     page = await browser.newPage({ viewport: { width, height: 900 } });
     page.setDefaultTimeout(200_000);
     // On a busy machine, the page's 30 s limit for an unconfirmed run must not end a small one.
@@ -125,11 +125,11 @@ describe.skipIf(lacksTool("chromium"))("the playground in Chromium", () => {
         .boundingBox()
         .then((box) => ({ x: box!.width / 2, y: box!.height / 2 + 7 })),
     });
-    expect(await yaml()).toContain("{ crash: 1, at: 2 s }");
+    expect(await yaml()).toContain("{ crash: 1, at: 4 s }");
     await expectReproduced(folder);
-    expect(await columns()).toEqual(["no faults", "crash 1 at 2 s (incomplete)"]);
+    expect(await columns()).toEqual(["no faults", "crash 1 at 4 s (incomplete)"]);
 
-    await button("remove crash 1 at 2 s").click();
+    await button("remove crash 1 at 4 s").click();
     await button("Partition").click();
     await field("protocol").selectOption("memberlist-lan");
     await field("topology").selectOption("ring");
@@ -254,6 +254,28 @@ workload: [{ key: a-key-with-a-name-that-goes-on-and-on, size: 50 B, from: 2, ev
     for (const nodes of ["2,000", "6"]) await enter("nodes", nodes);
     expect(await yaml()).toContain("1-3");
     expect(await columns()).toEqual([expect.stringMatching(/^crash 5 at 9 s, partition in half at/)]);
+  });
+
+  test.each([
+    ["the first scenario", undefined],
+    ["automatic times", auto.replace("200 B", "200 B, every: 2 s")],
+  ])("a default fault needs no advice, and its fields stay as they are, with %s", async (_, text) => {
+    await open(folderWith(text ? { "s.yaml": text } : {}), 1400, text ? ["s.yaml"] : []);
+    const times = async () => [
+      await state(),
+      await field("start at").inputValue(),
+      await field("heals after").inputValue(),
+    ];
+    const before = await times();
+    await button("Partition").click();
+    expect(await times()).toEqual(before);
+    expect(await page.locator(".pins").innerText()).toMatch(/before the fault.*update.*steady/s);
+    expect(await page.locator(".results").innerText()).not.toMatch(/not steady|move the|before the fault:|needs a/);
+    await field("start at").fill("7");
+    await enter("duration", "15 s");
+    expect((await times())[1]).toBe("7");
+    await button("Partition").click();
+    expect(await yaml()).toContain("at: 7 s");
   });
 
   test("during a mistake, the status names its line, controls refuse, and Download saves the editor", async () => {

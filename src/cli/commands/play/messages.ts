@@ -37,8 +37,8 @@ export interface PlayOutline {
   readonly values: Readonly<Record<string, string>>;
   /** What the text says, with short forms expanded. */
   readonly written: Readonly<Record<string, unknown>>;
-  /** The duration of the run, in nanoseconds. */
-  readonly duration: number;
+  /** The default start and length of a fault, in nanoseconds. */
+  readonly fault: { readonly at: number; readonly length: number };
 }
 
 export interface PlayResult {

@@ -31,7 +31,7 @@ interface Options {
 /** Its times are not left to `auto`, so that pinned results cover the same window. */
 const firstScenario = `version: 2
 name: playground
-duration: 25 s
+duration: 60 s
 warmup: 5 s
 cluster:
   nodes: 50

@@ -58,10 +58,9 @@ export function makeFaults(apply: ApplyEdit): FaultPanel {
     show(outline) {
       nodes = outline.nodes;
       node.max = `${nodes}`;
-      const quarter = Math.round(outline.duration / 4);
-      const rounded = quarter - (quarter % 1e9) || quarter;
       // A default value gives way to whatever the visitor has typed.
-      for (const input of [at, length]) input.defaultValue = exactDuration(rounded);
+      at.defaultValue = exactDuration(outline.fault.at);
+      length.defaultValue = exactDuration(outline.fault.length);
     },
     list(faults) {
       const chips = faults.map(chip);
