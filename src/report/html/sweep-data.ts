@@ -37,6 +37,8 @@ export interface SweepPoint extends Pick<Point, "caveat"> {
   /** False where it has no alternative, or delivered less than one. */
   readonly mayBeOptimal: boolean;
   readonly seeds: number;
+  /** The seed of its first run. */
+  readonly seed: number;
   /** Repeats its first run, with an interactive report. */
   readonly command: string;
   /** File with the page of its first run, beside this one; null: there is none. */

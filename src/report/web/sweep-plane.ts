@@ -105,7 +105,7 @@ function tooltipOf(data: SweepData, index: number): string[] {
   return [
     ...settingsOf(data, point),
     ...point.warnings.map((warning) => warning.replace(/:.*/s, "")),
-    point.page === null ? "Click for the command that shows its run" : "Click to open its run",
+    point.page === null ? `Click for the command that shows seed ${point.seed}` : `Click to open seed ${point.seed}`,
   ];
 }
 
@@ -121,8 +121,11 @@ function howToOpen({ points }: SweepData): string {
   return `Click a point to open its run: ${pages} of ${points.length} have a page. The others show the command that creates theirs.`;
 }
 
-function runOf({ page, command }: SweepPoint): Node[] {
-  if (page !== null) return [make("p", {}, make("a", { href: page, class: "open", target: "_blank" }, "Open its run"))];
+function runOf({ page, command, seed }: SweepPoint): Node[] {
+  if (page !== null)
+    return [
+      make("p", {}, make("a", { href: page, class: "open", target: "_blank" }, `Open its run with seed ${seed}`)),
+    ];
   return [make("h4", {}, "This run has no page yet. To create one:"), copyableCommand(`${command} --open`)];
 }
 
