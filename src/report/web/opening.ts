@@ -5,10 +5,11 @@ import type { View } from "./view.ts";
 
 type Followed = Pick<View, "key" | "published">;
 
-/** Follows the update of a key that is the newest at `time`. */
-export function following(runs: readonly RunModel[], key: string | null, time: Time): Followed {
+/** Follows the update of a key that is the newest at `time`. If the first is yet to come, the clock goes there. */
+export function following(runs: readonly RunModel[], key: string | null, time: Time): Partial<View> {
   const [version] = runs.flatMap((run) => (key === null ? null : run.versionAt(key, time)) ?? []);
-  return { key, published: version?.time ?? 0 };
+  const followed = { key, published: version?.time ?? 0 };
+  return followed.published > time ? { ...followed, time: Math.max(...underWayIn(runs, followed)) } : followed;
 }
 
 /**
@@ -48,11 +49,15 @@ export function spreadingUpdate(model: ReportedModel, after?: Time): (Followed &
 export function spreadingInAll([first, ...others]: readonly ReportedModel[], after?: Time): Partial<View> {
   const opening = first && spreadingUpdate(first, after);
   if (!opening) return {};
-  const times = others.map(({ run }) => {
-    const version = run.followed(opening);
+  const runs = others.map(({ run }) => run);
+  return { ...opening, time: Math.max(opening.time, ...underWayIn(runs, opening)) };
+}
+
+function underWayIn(runs: readonly RunModel[], followed: Followed): Time[] {
+  return runs.map((run) => {
+    const version = run.followed(followed);
     return version === null ? 0 : underWay(run, version);
   });
-  return { ...opening, time: Math.max(opening.time, ...times) };
 }
 
 /** When a version has reached three quarters of the nodes, or all that it can while a fault holds it back. */

@@ -1,3 +1,4 @@
+import type { Time } from "../../kernel/time.ts";
 import type { View } from "./view.ts";
 
 export type ViewListener = (view: View, before: View) => void;
@@ -7,9 +8,11 @@ export class ViewStore {
   #view: View;
   #shown: View;
   #isScheduled = false;
+  readonly #end: Time;
   readonly #listeners: ViewListener[] = [];
 
-  constructor(view: View) {
+  constructor(view: View, end: Time) {
+    this.#end = end;
     this.#view = view;
     this.#shown = view;
   }
@@ -24,8 +27,14 @@ export class ViewStore {
     listener(this.#view, this.#view);
   }
 
+  /** A new time takes the visible part along, unless the change sets that too. */
   update(change: Partial<View>): void {
     this.#view = { ...this.#view, ...change };
+    const { time, from, to } = this.#view;
+    if ("time" in change && !("from" in change) && (time < from || time > to)) {
+      const start = Math.max(0, Math.min(this.#end - (to - from), time - (to - from) / 2));
+      this.#view = { ...this.#view, from: start, to: start + (to - from) };
+    }
     if (this.#isScheduled) return;
     this.#isScheduled = true;
     requestAnimationFrame(() => this.flush());

@@ -67,7 +67,7 @@ export function startViewer(
     const named = within(viewOfAddress(hash), runs, usual);
     return { ...usual, ...(Object.keys(named).length > 0 ? named : openingOf(models, moreMarks.length > 0)) };
   };
-  const store = new ViewStore(embedded ? { ...usual, ...embedded.opening } : viewAt(location.hash));
+  const store = new ViewStore(embedded ? { ...usual, ...embedded.opening } : viewAt(location.hash), end);
   const { signal } = embedded ?? new AbortController();
 
   const timeline = new Timeline(models, marks, store);
@@ -154,7 +154,7 @@ function within(view: Partial<View>, runs: readonly RunModel[], { time: start, t
   const { time, from, to, node, link, colour, ...rest } = view;
   const isNode = (id: number) => runs.some(({ header }) => id <= header.nodes);
   return {
-    ...(rest.key && following(runs, rest.key, time ?? start)),
+    ...(rest.key && rest.published === undefined && following(runs, rest.key, time ?? start)),
     ...rest,
     ...(colour && coloursOf(runs).includes(colour) && { colour }),
     ...(time === undefined ? {} : { time: Math.min(time, end) }),
@@ -210,6 +210,15 @@ function keepAddress(store: ViewStore, usual: View): void {
   });
 }
 
+/** What the user did last, apart from pressing Space. It outlasts a viewer, which a click may replace. */
+let lastInput = "";
+
+/** Whether Space is meant for the focused element, and not for one that merely kept the focus after its use. */
+function takesSpace(element: HTMLElement): boolean {
+  const isText = element.matches("textarea, input:not([type=checkbox], [type=range])");
+  return isText ? lastInput !== "Enter" || !element.matches(".controls :valid") : lastInput !== "pointer";
+}
+
 /** Keyboard shortcuts for the buttons, unless the focused element handles keys itself. */
 function listenToKeys(store: ViewStore, movement: Movement, signal: AbortSignal): void {
   const actions: Readonly<Record<string, () => void>> = {
@@ -227,17 +236,20 @@ function listenToKeys(store: ViewStore, movement: Movement, signal: AbortSignal)
     "0": movement.whole,
     Escape: () => store.update({ node: null, link: null, key: null }),
   };
+  window.addEventListener("pointerdown", () => (lastInput = "pointer"), { signal });
   window.addEventListener(
     "keydown",
     (event) => {
       const { target, key } = event;
+      // A shortcut leaves a clicked button as it is.
+      if (key !== " " && (key === "Tab" || !(target instanceof HTMLButtonElement))) lastInput = key;
       if (event.ctrlKey || event.metaKey || event.altKey) return;
       const isSlider = target instanceof HTMLInputElement && target.matches(".slider");
       const takesKeys =
         target instanceof HTMLElement && !isSlider && target.matches("input, select, textarea, button, summary, a");
       // A button takes only those that press it.
       const isForButton = target instanceof HTMLButtonElement && key !== " " && key !== "Enter";
-      if (takesKeys && !isForButton) return;
+      if (takesKeys && !isForButton && (key !== " " || takesSpace(target))) return;
       // Elsewhere these scroll the page.
       if (!isSlider && /^(Home|End|Page)/.test(key)) return;
       const action = actions[key];

@@ -168,6 +168,40 @@ describe.skipIf(lacksTool("chromium"))("a page in use", () => {
     await expect.poll(() => fact(page, "published").innerText()).not.toBe(published);
   });
 
+  test("Space plays after a click or an entered time, and presses a button that Tab has reached", async () => {
+    const page = await visit(`${(await written(regions, "run")).address}#t=21s&key=load:7&speed=1ms`);
+    const [slider, play] = [page.locator(".slider"), page.locator(".play")];
+    const span = () => slider.evaluate(({ min, max }) => Math.round((max - min) / 1e9));
+    for (const use of [
+      () => page.getByText("next update").click(),
+      () => type(page, "time", "3 s"),
+      () => page.getByLabel("zoom in (+)").click(),
+    ]) {
+      await use();
+      for (const title of ["pause (space)", "play (space)"]) {
+        await page.keyboard.press("Space");
+        await expect.poll(() => play.getAttribute("title")).toBe(title);
+      }
+    }
+    expect(await span()).toBe(25);
+    for (const key of ["Tab", "Space"]) await page.keyboard.press(key);
+    await expect.poll(span).toBe(50);
+    expect(await play.getAttribute("title")).toBe("play (space)");
+  });
+
+  test("a chosen key is legible and under way, and the zoomed timeline follows the clock", async () => {
+    const page = await visit(`${(await written(ring("event:{seq}", partition), "run")).address}#t=3s`);
+    await page.getByLabel("zoom in (+)").click({ clickCount: 3 });
+    await type(page, "follow a key", "event:40");
+    await expect.poll(() => fact(page, "received by").innerText()).toMatch(/^1\d of 12 nodes so far/);
+    expect(await page.getByLabel("follow a key").evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+    for (const time of [10, 50, 0]) {
+      await type(page, "time", `${time}`);
+      await expect.poll(async () => Number(await page.locator(".slider").inputValue())).toBe(time * 1e9);
+      expect(await page.locator(".strip .cursor").isVisible()).toBe(true);
+    }
+  });
+
   test("an address restores the whole view, also in an open tab", async () => {
     const { address } = await written(regions, "run");
     const page = await visit(address);
@@ -257,6 +291,7 @@ sweep: { nodes: [4, 6, 8], cluster.overlay: [line, ring, star] }`;
     });
     const [run] = await Promise.all([page.context().waitForEvent("page"), page.mouse.click(x, y)]);
     expect(await run.locator(".origin").textContent()).toMatch(/nodes 8.*line/);
+    expect(await page.locator("a.open").textContent()).toBe("Open its run with seed 1");
 
     await page.getByLabel("vertical").selectOption("copies received");
     await page.getByLabel("only topology").selectOption("topology: star");
