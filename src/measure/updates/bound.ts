@@ -5,6 +5,7 @@ import type { NetworkSettings } from "../../scenario/network/settings.ts";
 import type { FixedConnection } from "../../scenario/overlay/settings.ts";
 import { hasOverlay } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { shorten } from "../../scenario/sites/shortest-paths.ts";
 import type { Probe } from "../../simulation/trace.ts";
 
 /** The least time in which any protocol could bring an info from one node to another. */
@@ -105,19 +106,6 @@ function leastProcessing({ cluster, host, groupHosts = [] }: Scenario): Map<numb
     bySite.set(site, Math.min(message + info, bySite.get(site) ?? Number.POSITIVE_INFINITY));
   }
   return bySite;
-}
-
-/** Shortens all paths in place (Floyd–Warshall). The diagonal holds the time between two nodes of one site. */
-function shorten(times: Float64Array, count: number): void {
-  for (let via = 0; via < count; via++) {
-    for (let from = 0; from < count; from++) {
-      const first = times[from * count + via] ?? 0;
-      for (let to = 0; to < count; to++) {
-        const detour = first + (times[via * count + to] ?? 0);
-        if (detour < (times[from * count + to] ?? 0)) times[from * count + to] = detour;
-      }
-    }
-  }
 }
 
 /** The least latency between any two sites during the run, row-major. */

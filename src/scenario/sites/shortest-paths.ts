@@ -75,3 +75,16 @@ class Frontier {
     this.#place[site] = at;
   }
 }
+
+/** Shortens all paths in place (Floyd–Warshall), which suits a dense table. The diagonal holds the time between two nodes of one site. */
+export function shorten(times: Float64Array, count: number): void {
+  for (let via = 0; via < count; via++) {
+    for (let from = 0; from < count; from++) {
+      const first = times[from * count + via] ?? 0;
+      for (let to = 0; to < count; to++) {
+        const detour = first + (times[via * count + to] ?? 0);
+        if (detour < (times[from * count + to] ?? 0)) times[from * count + to] = detour;
+      }
+    }
+  }
+}

@@ -3,7 +3,7 @@ import { formatDuration } from "../../../kernel/units.ts";
 import { failAt, type TableRow } from "../../table/rows.ts";
 import { show } from "../../written.ts";
 import type { Sites } from "../settings.ts";
-import { shortestPaths } from "../shortest-paths.ts";
+import { shorten } from "../shortest-paths.ts";
 import type { WrittenLatencies } from "./cells.ts";
 
 /** Fills in what the table leaves out, each with a remark. */
@@ -41,14 +41,12 @@ export function withoutGaps({ place, names, latency }: WrittenLatencies, within:
 
 function fillByShortestWays(latency: (Duration | undefined)[], names: readonly string[], place: TableRow): void {
   const size = names.length;
-  const endsOf = (pair: number) => ({ from: Math.floor(pair / size), to: pair % size });
-  const links = latency.flatMap((value, pair) =>
-    value === undefined ? [] : { ...endsOf(pair), latency: value, rate: 0 },
-  );
-  for (const [pair, length] of shortestPaths(size, links).entries()) latency[pair] ??= length;
+  const shortest = Float64Array.from(latency, (value) => value ?? Number.POSITIVE_INFINITY);
+  shorten(shortest, size);
+  for (const [pair, length] of shortest.entries()) latency[pair] ??= length;
   const unreached = latency.indexOf(Number.POSITIVE_INFINITY);
   if (unreached < 0) return;
-  const [from, to] = Object.values(endsOf(unreached)).map((site) => show(names[site]));
+  const [from, to] = [Math.floor(unreached / size), unreached % size].map((site) => show(names[site]));
   failAt(
     place,
     0,
