@@ -138,6 +138,12 @@ describe("a two-level overlay", () => {
     expect(edgesOf(parse(7, "two-level", { set: ["cluster.placement=round-robin"] }))).toBe("1-2 1-3 1-4 1-7 2-5 3-6");
   });
 
+  test("spaces the gateways evenly: of eight nodes, two gateways are the first and the fifth", () => {
+    const { overlay } = parse(16, "{ kind: two-level, within: ring, gateways: 2 }", { sites: 2 }).cluster;
+    const across = overlay!.connections.filter(([a, b]) => a <= 8 !== b <= 8);
+    expect(across.map((ends) => ends.toSorted((a, b) => a - b).join("-")).sort()).toEqual(["1-9", "5-13"]);
+  });
+
   test("of rings, with every node a gateway, is a torus", () => {
     const rings = parse(20, "{ kind: two-level, within: ring, between: ring, gateways: 5 }", { sites: 4 });
     expect(edgesOf(rings)).toBe(edgesOf(parse(20, "torus")));
