@@ -42,7 +42,7 @@ const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.
 
 const folder = mkdtempSync(join(tmpdir(), "gossipsim-programs-"));
 process.on("exit", () => rmSync(folder, { recursive: true }));
-for (const source of ["../examples/gossipsub", "programs", "../test/runner/programs/certs"])
+for (const source of ["../examples/gossipsub", "programs", "../test/tools/programs/certs"])
   cpSync(here(source), folder, { recursive: true });
 execFileSync(
   "npm",

@@ -26,7 +26,7 @@ const withoutNode = {
 export async function buildEngine() {
   const { output } = await build({
     cwd: root,
-    input: "src/cli/commands/play/page/worker.ts",
+    input: "src/tools/play/page/worker.ts",
     platform: "browser",
     write: false,
     checks: { bundlerTimings: false },

@@ -8,7 +8,7 @@ const root = fileURLToPath(new URL("../src/report/web/", import.meta.url));
 
 /** @returns {Promise<string>} */
 export async function buildPlayground() {
-  const page = await buildPage("../../cli/commands/play/page/main.ts", ["yaml"]);
+  const page = await buildPage("../../tools/play/page/main.ts", ["yaml"]);
   // The worker inherits the page's policy, and protobufjs compiles its encoders from our fixed schema.
   return page.replace("script-src", "worker-src blob:; script-src 'unsafe-eval'");
 }

@@ -17,7 +17,7 @@ runs=(
   "partition --set duration=35s"
 )
 failed=0
-node test/runner/programs/self-test/build.mjs "$work/self-test.mjs"
+node test/tools/programs/self-test/build.mjs "$work/self-test.mjs"
 
 here=$(node -p 'process.versions.node.split(".")[0]')
 for version in here 20 22 24 26; do
@@ -29,7 +29,7 @@ for version in here 20 22 24 26; do
     node="$work/node$version/bin/node"
     # Programs rely on internals of Node.js. This machine's version runs the same files with the other tests.
     "$node" "$work/self-test.mjs" || failed=1
-    "$node" test/runner/programs/runtime.mjs > "$work/programs.log" || { cat "$work/programs.log"; failed=1; }
+    "$node" test/tools/programs/runtime.mjs > "$work/programs.log" || { cat "$work/programs.log"; failed=1; }
   fi
   for run in "${runs[@]}"; do
     read -r name options <<< "$run"

@@ -1,5 +1,5 @@
 // The entry points of `simulation` and `measure` for a bare scenario, so that tests need not make its driver.
-import * as cases from "../src/measure/explain/cases.ts";
+
 import * as measuring from "../src/measure/measure.ts";
 import * as recording from "../src/measure/recording/recorder.ts";
 import { driverOf } from "../src/runner/drivers.ts";
@@ -7,6 +7,7 @@ import { scenarioOfSeed } from "../src/scenario/overlay/of-seed.ts";
 import type { Scenario } from "../src/scenario/scenario.ts";
 import type { Driver } from "../src/simulation/driver.ts";
 import * as running from "../src/simulation/run.ts";
+import * as cases from "../src/tools/explain/probes/cases.ts";
 
 const forScenario =
   <Rest extends unknown[], Result>(entry: (driver: Driver, ...rest: Rest) => Result) =>

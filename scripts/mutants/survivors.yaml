@@ -174,7 +174,7 @@
   code: this.#pacing?.policy
   to: this.#pacing.policy
   why: Only the compiler needs the check, since a link without pacing makes no pass.
-- file: src/runner/programs/published-values.ts
+- file: src/tools/programs/published-values.ts
   code: "this.#chosen.size === 0"
   to: "false"
   why: It only saves decoding the value; an empty map has no entry for it either.
@@ -182,7 +182,7 @@
   code: samples.at(-1)?.passed
   to: samples.at(-1).passed
   why: The last sample is never removed.
-- file: src/cli/commands/explain/explain-file.ts
+- file: src/tools/explain/explain-file.ts
   code: question.about === "metric"
   to: "true"
   why: Other questions have no metric, and so add no share.

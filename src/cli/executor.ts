@@ -1,7 +1,7 @@
 import { UserError } from "../kernel/user-error.ts";
-import { queueVariable, readQueueAddress } from "../runner/queue/queue-address.ts";
 import type { Io } from "../runner/terminal/io.ts";
 import type { ExecutorChoice } from "../studies/sweep/plan/executor.ts";
+import { queueVariable, readQueueAddress } from "../tools/queue/queue-address.ts";
 import type { Arguments, Command } from "./command.ts";
 import { readJobs } from "./option-values.ts";
 
@@ -31,7 +31,7 @@ export function readExecutor(command: string, given: Arguments): (io: Io) => Pro
     if (address === null) {
       throw new UserError(`${command}: expected --queue redis://host:6379, or the same in ${queueVariable}`);
     }
-    const { readSigner } = await import("../runner/queue/signature.ts");
+    const { readSigner } = await import("../tools/queue/signature.ts");
     return { kind: "queue", address, signer: readSigner(env) };
   };
 }

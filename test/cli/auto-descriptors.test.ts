@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { parseScenario, simulate } from "../../src/index.ts";
 import { readLayers } from "../../src/scenario/layers.ts";
 import { readStudy } from "../../src/scenario/sweep/study.ts";
-import { Space } from "../../src/studies/explore/space.ts";
+import { Space } from "../../src/tools/explore/search/space.ts";
 import { folderWith, gossipsim } from "./support.ts";
 
 const text = `name: a

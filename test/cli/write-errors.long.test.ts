@@ -13,8 +13,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { writeWhole } from "../../src/runner/terminal/write-whole.ts";
-import { descriptorOf, infosOfNode, statusJson } from "../cockroach/import/cluster-of.ts";
 import { isRelease } from "../tier.ts";
+import { descriptorOf, infosOfNode, statusJson } from "../tools/import/cockroach/cluster-of.ts";
 import { type WriteFailure, withFailingWrite } from "./failing-writes.ts";
 import { folderWith, gossipsim, tiny } from "./support.ts";
 

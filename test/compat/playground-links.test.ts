@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { linkedState } from "../../src/cli/commands/play/link.ts";
-import type { PlayProgress } from "../../src/cli/commands/play/messages.ts";
-import { playRun } from "../../src/cli/commands/play/play-run.ts";
+import { linkedState } from "../../src/tools/play/link.ts";
+import type { PlayProgress } from "../../src/tools/play/messages.ts";
+import { playRun } from "../../src/tools/play/play-run.ts";
 // Copied from the address bar of that release's playground in Chromium, with what its controls showed.
 import links from "./samples/ad41d2d9/playground-links.json" with { type: "json" };
 

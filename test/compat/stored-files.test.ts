@@ -16,7 +16,7 @@ import { reportFormat } from "../../src/report/run/report.ts";
 import { reportedScenario } from "../../src/report/run/reported-scenario.ts";
 import { readReport } from "../../src/runner/files/read-report.ts";
 import { JournalReader } from "../../src/runner/jobs/journal.ts";
-import { tuningJournal } from "../../src/studies/tune/plan/journal.ts";
+import { tuningJournal } from "../../src/tools/tune/plan/journal.ts";
 import { gossipsim } from "../cli/support.ts";
 import { output, projectWith, releases, samples } from "./samples.ts";
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { compareWithBaseline, parseScenario, simulateAll, tune } from "../../src/index.ts";
 import { folderWith, gossipsim, tiny } from "../cli/support.ts";
-import { starFolder } from "../studies/tune/support.ts";
+import { starFolder } from "../tools/tune/support.ts";
 
 test("a report equals the baseline of its own seed, also once an editor has added a byte order mark", async () => {
   const folder = folderWith({ "tiny.yaml": tiny });

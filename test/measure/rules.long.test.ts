@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { eventLines } from "../../src/report/exports/event-notes.ts";
 import { driverOf } from "../../src/runner/drivers.ts";
 import { deadlinesOf } from "../../src/scenario/timeline/deadlines.ts";
 import { steadyDuration } from "../../src/scenario/timeline/duration.ts";
+import { eventLines } from "../../src/tools/exports/formats/event-notes.ts";
 import fc, { cases } from "../property.ts";
 import { measure, run } from "../running.ts";
 import { isRelease, sampleSeeds } from "../tier.ts";

@@ -5,7 +5,7 @@ import { basename, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
 import { repository } from "../cli/support.ts";
-import { isWanted, Server } from "../runner/queue/support.ts";
+import { isWanted, Server } from "../tools/queue/support.ts";
 import { run } from "./support.ts";
 
 const template = (name: string) => readFileSync(join(repository, "templates/sweep", name), "utf8");

@@ -6,7 +6,7 @@ import { compareToBaseline } from "../../src/report/check/baseline-comparison.ts
 import { sideBySide } from "../../src/report/compare/sides.ts";
 import { allowanceAdvice, defectsOf } from "../../src/report/health/defect.ts";
 import { recordOf } from "../../src/report/run/record.ts";
-import { judgeHealth, judgeKeys } from "../../src/studies/tune/plan/safeguards.ts";
+import { judgeHealth, judgeKeys } from "../../src/tools/tune/plan/safeguards.ts";
 import { reportOf, scenarioOf } from "../measure/support.ts";
 import { bestIn, reportWith, standingAmong, times, verdictsOn, winnersIn, wire } from "./scorecard/commands.ts";
 

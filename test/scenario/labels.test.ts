@@ -5,7 +5,7 @@ import { listedMetrics, metricByName } from "../../src/scenario/metrics/catalog.
 import { metricNameOf } from "../../src/scenario/metrics/row-labels.ts";
 import { labelOf } from "../../src/scenario/metrics/wording.ts";
 import { completeStudy } from "../../src/scenario/parse.ts";
-import { withoutRateLimits, withTimeUntil } from "../../src/studies/explore/limits.ts";
+import { withoutRateLimits, withTimeUntil } from "../../src/tools/explore/search/limits.ts";
 import { kinds, outcome } from "./labels.ts";
 import { base, parse, refusal } from "./support.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parseScenario } from "../../src/scenario/parse.ts";
-import { readTuned, tuningSpace } from "../../src/scenario/tune/space.ts";
+import { readTuned, tuningSpace } from "../../src/tools/tune/plan/space.ts";
 
 const source = (overlay: string, more = "", overrides: string[] = []) => ({
   file: "s.yaml",

@@ -1,11 +1,11 @@
 import { Ajv } from "ajv";
 import { describe, expect, test } from "vitest";
 import { parse as parseYaml } from "yaml";
-import { setField, setNodes, setPreset } from "../../src/cli/commands/play/edits.ts";
 import { defineScenario } from "../../src/index.ts";
 import { parseRate } from "../../src/kernel/units.ts";
 import { printScenario } from "../../src/scenario/print.ts";
 import { readStudy, readWithSweep } from "../../src/scenario/sweep/study.ts";
+import { setField, setNodes, setPreset } from "../../src/tools/play/edits.ts";
 import { folderWith, gossipsim } from "../cli/support.ts";
 import { jsonSchema } from "./schema/json-schema.ts";
 import { parse, refusal } from "./support.ts";

@@ -29,8 +29,8 @@ export const tolerances = {
 
 /**
  * @typedef {object} Importer
- * @property {typeof import("../../../src/protocols/memberlist/import/read.ts").readMemberlistConfiguration} read
- * @property {typeof import("../../../src/cli/commands/import/deployment-scenario.ts").deploymentScenario} write
+ * @property {typeof import("../../../src/tools/import/memberlist/read.ts").readMemberlistConfiguration} read
+ * @property {typeof import("../../../src/tools/import/deployment-scenario.ts").deploymentScenario} write
  * @typedef {Importer & Pick<import("../memberlist/programme.mjs").Simulator, "parse" | "run">} Simulator
  */
 

@@ -18,7 +18,7 @@ export const schema: Command = {
   examples: [["schema > scenario.schema.json", "save it for an editor"]],
   prepare: (given) => async (io) => {
     if (given.flag("events")) {
-      const { eventSchema } = await import("../../report/exports/event-schema.ts");
+      const { eventSchema } = await import("../../tools/exports/formats/event-schema.ts");
       io.out(`${JSON.stringify(eventSchema.toJSONSchema(), null, 2)}\n`);
       return exitCode.ok;
     }

@@ -1,7 +1,7 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { TracedInfo, TracedVersion } from "../../simulation/traced.ts";
-import type { Case } from "../explain/case.ts";
+import type { Case } from "../metrics/case.ts";
 import { followLiveness } from "../world/liveness.ts";
 import type { Wait, Waits } from "./detection-account.ts";
 import { Notices } from "./notices.ts";

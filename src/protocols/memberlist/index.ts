@@ -1,18 +1,18 @@
+import { isConfiguration } from "../../tools/import/memberlist/recognise.ts";
 import type { ClusterHost, RestartRule } from "../cluster-host.ts";
 import type { Protocol, ShippedProtocol } from "../protocol.ts";
 import type { Tunable, TuningContext } from "../tunable.ts";
 import { memberlistCounters } from "./context.ts";
 import { returnsAsNewMember } from "./identities.ts";
-import { programWith } from "./import/programs.ts";
-import { isConfiguration } from "./import/recognise.ts";
-import { writeMemberlistConfiguration } from "./import/write.ts";
 import { memberlistInvariants } from "./invariants.ts";
 import { MemberlistNode } from "./node.ts";
 import { type MemberlistOptions, memberlistOptions, routingDefaults } from "./options.ts";
 import { memberlistPresets } from "./presets.ts";
+import { programWith } from "./programs.ts";
 import { memberlistTiming } from "./timing.ts";
 import { memberlistKinds, memberlistParts } from "./wire/envelopes.ts";
 import type { MemberlistMessage } from "./wire/messages.ts";
+import { writeMemberlistConfiguration } from "./write-configuration.ts";
 
 const dissemination: Tunable = {
   gossipInterval: ["50 ms", "75 ms", "100 ms", "150 ms", "200 ms", "300 ms", "400 ms", "500 ms", "750 ms", "1 s"],
@@ -69,7 +69,8 @@ export const memberlist: ShippedProtocol<MemberlistOptions> = {
       "the configuration, Helm values, manifests or Compose file of Mimir, Loki, Tempo, Cortex or Consul (name the product with --as)",
     recognises: isConfiguration,
     // Loaded on demand, since a thread that simulates needs no YAML parser.
-    read: async (files, options) => (await import("./import/read.ts")).readMemberlistConfiguration(files, options),
+    read: async (files, options) =>
+      (await import("../../tools/import/memberlist/read.ts")).readMemberlistConfiguration(files, options),
     write: writeMemberlistConfiguration,
   },
   tunable: memberlistTunable,

@@ -1,9 +1,9 @@
 import type { Resumable } from "../../kernel/resumable.ts";
 import { scenarioOfSeed } from "../../scenario/overlay/of-seed.ts";
+import { exporting } from "../../tools/exports/export-files.ts";
 import { driverOf } from "../drivers.ts";
 import { resumableSeed } from "../simulate.ts";
 import type { OnProgress, SimulationJob, SimulationResult } from "../threads/simulator.ts";
-import { exporting } from "./export-files.ts";
 import { StatusArchive } from "./status-archive.ts";
 
 /** Simulates one seed and writes the files that the job asks for. */

@@ -7,8 +7,8 @@ export function createInlineSimulator(): Simulator {
     async simulate(job, onProgress) {
       if (job.isReal) {
         const [{ runSeedForReal }, { inlineGrpcThreads }] = await Promise.all([
-          import("../real/run-seed.ts"),
-          import("../real/grpc-threads.ts"),
+          import("../../tools/real/run-seed.ts"),
+          import("../../tools/real/grpc-threads.ts"),
         ]);
         return runSeedForReal(job, onProgress, inlineGrpcThreads());
       }
@@ -29,7 +29,7 @@ export function createInlineSimulator(): Simulator {
       return replayWindow(scenario, seed, wire, { from, to });
     },
     async explain(job, onProgress) {
-      const { explain } = await import("../explain.ts");
+      const { explain } = await import("../../tools/explain/answer.ts");
       return finishNow(explain(job, onProgress));
     },
     async close() {},

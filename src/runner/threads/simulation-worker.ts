@@ -21,9 +21,9 @@ export default async function (task: WorkerTask): Promise<unknown> {
   const post: OnProgress = (...progress) => parentPort?.postMessage({ id: task.id, progress } satisfies WorkerProgress);
   try {
     if (isProgram(scenario.protocol))
-      return await (await import("../programs/launch.ts")).performProgramTask(task, post);
+      return await (await import("../../tools/programs/launch.ts")).performProgramTask(task, post);
     if (task.kind === "simulate" && task.job.isReal)
-      return await (await import("../real/run-seed.ts")).runSeedForReal(task.job, throttled(post));
+      return await (await import("../../tools/real/run-seed.ts")).runSeedForReal(task.job, throttled(post));
     return finishNow((await prepareTask(task, throttled(post)))());
   } catch (error) {
     throw toThread(fullArenaAsOutOfMemory(error, scenario));
@@ -32,4 +32,4 @@ export default async function (task: WorkerTask): Promise<unknown> {
 
 // A program's thread starts from this file too, so that the engine is bundled only once for threads.
 const order = workerData?.programOrder;
-if (order !== undefined) void import("../programs/thread.ts").then(({ serveProgram }) => serveProgram(order));
+if (order !== undefined) void import("../../tools/programs/thread.ts").then(({ serveProgram }) => serveProgram(order));

@@ -7,9 +7,9 @@ import type { Readings } from "../../measure/metrics/readings.ts";
 import type { ConvergenceCurves } from "../../measure/updates/convergence-curves.ts";
 import type { Run } from "../../report/run/report.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import type { Answer, ExplainJob, Question } from "../../tools/explain/answer.ts";
+import type { ExportFile } from "../../tools/exports/export-files.ts";
 import type { GivenCode } from "../code/user-code.ts";
-import type { Answer, ExplainJob, Question } from "../explain.ts";
-import type { ExportFile } from "../output/export-files.ts";
 import type { HaltFlag } from "./halt.ts";
 
 /** Runs scenarios, one per thread at a time. */

@@ -1,6 +1,6 @@
 import type { Resumable } from "../../kernel/resumable.ts";
 import type { ReplayJob } from "../../measure/events/event-window.ts";
-import type { ExplainJob } from "../explain.ts";
+import type { ExplainJob } from "../../tools/explain/answer.ts";
 import { prepareJob } from "./simulate-job.ts";
 import type { OnProgress, SimulationJob } from "./simulator.ts";
 
@@ -26,7 +26,7 @@ export async function prepareTask(task: WorkerTask, onProgress: OnProgress): Pro
       return () => estimate(task.job, task.timeoutMs);
     }
     case "explain": {
-      const { explain } = await import("../explain.ts");
+      const { explain } = await import("../../tools/explain/answer.ts");
       return () => explain(task.job, onProgress);
     }
     case "replay": {

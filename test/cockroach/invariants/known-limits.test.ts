@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { tryScenario } from "../../../src/runner/trial.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
+import { tryScenario } from "../../../src/tools/explore/trial.ts";
 
 /** A cluster of two that lose each other, and what is wrong with it a minute later. */
 function cluster(parts: { join: string; host?: string; workload: string; faults: string }): string {
@@ -20,7 +20,7 @@ expect: { invariants: converge }
     .join();
 }
 
-/** The protocol does not promise that these merge, so random worlds (test/studies/explore/random-world.ts) do not demand it. */
+/** The protocol does not promise that these merge, so random worlds (test/tools/explore/random-world.ts) do not demand it. */
 describe("clusters that never merge", () => {
   const isCut = "{ partition: [[1], [2]], at: 0 s, for: 10 s }";
   const sentinelAt = (node: number) => `{ key: sentinel, from: ${node}, every: 2 s, ttl: 4 s, size: 16 B }`;

@@ -1,3 +1,3 @@
-import { worlds } from "../../studies/explore/worlds.ts";
+import { worlds } from "../../tools/explore/worlds.ts";
 
 worlds(0, "regional");

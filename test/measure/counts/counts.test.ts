@@ -2,10 +2,10 @@ import { expect, test } from "vitest";
 import { appErrorsProbe } from "../../../src/measure/counts/app-errors.ts";
 import { countsProbe, protocolCountsProbe } from "../../../src/measure/counts/counts.ts";
 import { nodesAtEndProbe } from "../../../src/measure/counts/nodes-at-end.ts";
-import { coverageProbe } from "../../../src/measure/events/coverage.ts";
 import { everything } from "../../../src/measure/metrics/part.ts";
 import { windowedProbes } from "../../../src/measure/metrics/windowed.ts";
 import { clocksProbe } from "../../../src/measure/world/clocks.ts";
+import { coverageProbe } from "../../../src/tools/explore/search/coverage.ts";
 import { clusterOf, crash, dialled, hungUp, ids, start, withTable } from "../rig.ts";
 
 test("refused publications are grouped by prefix, the most frequent first", () => {

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { loadScenario, simulate, simulateAll } from "../../../src/index.ts";
 import { runKeys } from "../../../src/runner/jobs/run-key.ts";
-import { encodeScenario, readScenario } from "../../../src/runner/queue/scenario-body.ts";
+import { encodeScenario, readScenario } from "../../../src/tools/queue/scenario-body.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";
 
 const scenario = `name: coded

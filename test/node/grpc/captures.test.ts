@@ -2,7 +2,7 @@ import { connect } from "node:net";
 import { expect, test } from "vitest";
 import { never } from "../../../src/gossip/stamp.ts";
 import { Codec } from "../../../src/gossip/wire/wire.ts";
-import { type Frame, frameType, preface } from "../../../src/node/grpc/capture/frames.ts";
+import { type Frame, frameType, preface } from "../../../src/node/grpc/frames.ts";
 import { decodePing, decodePong, encodePing, encodePong } from "../../../src/node/grpc/heartbeat.ts";
 import { MemoryBudget, MessageReader } from "../../../src/node/grpc/message-reader.ts";
 import { compressFrames } from "../../../src/node/grpc/snappy-frames.ts";

@@ -5,10 +5,10 @@ import {
   simulateDeployment,
   tolerances,
 } from "../../../scripts/fidelity/deployments/programme.mjs";
-import { deploymentScenario } from "../../../src/cli/commands/import/deployment-scenario.ts";
 import { sumBy } from "../../../src/kernel/sum.ts";
 import { parseScenario } from "../../../src/library/scenarios.ts";
-import { readMemberlistConfiguration } from "../../../src/protocols/memberlist/import/read.ts";
+import { deploymentScenario } from "../../../src/tools/import/deployment-scenario.ts";
+import { readMemberlistConfiguration } from "../../../src/tools/import/memberlist/read.ts";
 import { run } from "../../running.ts";
 import { isRelease, sampleSeed } from "../../tier.ts";
 

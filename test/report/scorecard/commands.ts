@@ -5,8 +5,8 @@ import { defectsOf } from "../../../src/report/health/defect.ts";
 import { recordOf } from "../../../src/report/run/record.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
-import { tuningScorecard, tuningStanding } from "../../../src/studies/tune/plan/result.ts";
-import { judgeHealth, judgeKeys, judgeSafeguards } from "../../../src/studies/tune/plan/safeguards.ts";
+import { tuningScorecard, tuningStanding } from "../../../src/tools/tune/plan/result.ts";
+import { judgeHealth, judgeKeys, judgeSafeguards } from "../../../src/tools/tune/plan/safeguards.ts";
 import { reportOf } from "../../measure/support.ts";
 
 export const [median, tail, wire, busiest] = [

@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import { Random } from "../../../src/kernel/random.ts";
 import { gapLabel } from "../../../src/report/compare/delivery-gap.ts";
 import { scorecardLines } from "../../../src/report/scorecard/layout.ts";
-import { tuningStanding } from "../../../src/studies/tune/plan/result.ts";
-import { judgeKeys } from "../../../src/studies/tune/plan/safeguards.ts";
+import { tuningStanding } from "../../../src/tools/tune/plan/result.ts";
+import { judgeKeys } from "../../../src/tools/tune/plan/safeguards.ts";
 import fc from "../../property.ts";
 import {
   bestIn,

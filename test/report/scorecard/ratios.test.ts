@@ -10,7 +10,7 @@ import { rowsFor } from "../../../src/report/scorecard/rows.ts";
 import { scorecardOf } from "../../../src/report/scorecard/scorecard.ts";
 import { prefersSteadyBackground, trafficViews } from "../../../src/report/scorecard/traffic-view.ts";
 import { shippedProtocols } from "../../../src/scenario/protocol/registry.ts";
-import { tuningScorecard } from "../../../src/studies/tune/plan/result.ts";
+import { tuningScorecard } from "../../../src/tools/tune/plan/result.ts";
 import { reportOf, scenarioOf } from "../../measure/support.ts";
 import fc, { cases } from "../../property.ts";
 import { cardOf, median, reportWith, tail, times, tunedCardOf, wire } from "./commands.ts";

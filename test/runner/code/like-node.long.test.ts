@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { loadScenario } from "../../../src/index.ts";
 import { ModuleGraph } from "../../../src/runner/code/module-graph.ts";
-import { installedPackages } from "../../../src/runner/programs/program-code.ts";
+import { installedPackages } from "../../../src/tools/programs/program-code.ts";
 import { asynchronous, synchronous } from "./awkward-modules.ts";
 import { observe } from "./observe.mjs";
 

@@ -75,7 +75,7 @@ test.each(["class A {\n  @d f() {} }", "type T = 1;\nclass A { accessor a = 1; }
 );
 
 test("compiled TypeScript is what swc makes of it, and has each `new` on its original line", { tags: "slow" }, () => {
-  const folder = join(repository, "src/runner/programs");
+  const folder = join(repository, "src/tools/programs");
   const files = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".ts"));
   const treeOf = (code: string) => parse(code, { ecmaVersion: "latest", sourceType: "module", locations: true });
   const shapeOf = (code: string) =>

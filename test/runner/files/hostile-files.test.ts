@@ -7,10 +7,10 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { fnv1a } from "../../../src/report/fnv.ts";
 import { folderWith, gossipsim, tiny } from "../../cli/support.ts";
-import { descriptorOf, infosOfNode, statusJson } from "../../cockroach/import/cluster-of.ts";
 import { collectGarbage } from "../../garbage.ts";
 import { releaseTimeLimit } from "../../machine.ts";
 import fc, { cases } from "../../property.ts";
+import { descriptorOf, infosOfNode, statusJson } from "../../tools/import/cockroach/cluster-of.ts";
 import { type Json, mutated, mutation } from "./mutated.ts";
 
 let casesRun = 0;

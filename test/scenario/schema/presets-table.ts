@@ -9,8 +9,8 @@ import {
   steps,
 } from "../../../src/gossip/releases/versions.ts";
 import { exactDuration } from "../../../src/kernel/units.ts";
-import { presetOptions } from "../../../src/scenario/cockroach/preset-options.ts";
 import { writtenOptions } from "../../../src/scenario/protocol/written-options.ts";
+import { presetOptions } from "../../../src/tools/import/cockroach/preset-options.ts";
 
 /** Options that follow from a release and that no scenario sets, so that the scenario reference does not explain them. */
 const rules: Readonly<Record<string, string>> = {

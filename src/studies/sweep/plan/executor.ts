@@ -2,12 +2,12 @@ import { countOf } from "../../../report/format.ts";
 import type { RunCache } from "../../../runner/cache/run-cache.ts";
 import { localRunner, type SweepRunner } from "../../../runner/jobs/sweep-runner.ts";
 import { summaryOf } from "../../../runner/output/run-summary.ts";
-import type { QueueAddress } from "../../../runner/queue/queue-address.ts";
-import type { Signer } from "../../../runner/queue/signature.ts";
 import type { Io } from "../../../runner/terminal/io.ts";
 import type { Simulator } from "../../../runner/threads/simulator.ts";
 import { withSimulator } from "../../../runner/threads/with-simulator.ts";
 import type { Study } from "../../../scenario/sweep/study.ts";
+import type { QueueAddress } from "../../../tools/queue/queue-address.ts";
+import type { Signer } from "../../../tools/queue/signature.ts";
 import { estimateRuns, type SweepEstimate } from "./estimate.ts";
 
 /** Executes the runs of a sweep, and estimates how long they take. */
@@ -43,7 +43,7 @@ export async function withExecutor<Result>(
   action: (executor: Executor) => Promise<Result>,
 ): Promise<Result> {
   if (choice.kind === "queue") {
-    const { queueRunner } = await import("../../../runner/queue/queue-runner.ts");
+    const { queueRunner } = await import("../../../tools/queue/queue-runner.ts");
     const warn = (text: string): void => {
       if (!quiet) io.err(`gossipsim: ${text}\n`);
     };

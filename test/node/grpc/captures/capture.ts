@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
-import { type CapturedData, connectionsIn } from "../../../../src/node/grpc/capture/connections.ts";
-import { type Frame, framesIn } from "../../../../src/node/grpc/capture/frames.ts";
-import { packetsIn } from "../../../../src/node/grpc/capture/packets.ts";
-import { segmentIn } from "../../../../src/node/grpc/capture/segments.ts";
+import { type Frame, framesIn } from "../../../../src/node/grpc/frames.ts";
+import { type CapturedData, connectionsIn } from "../../../../src/tools/import/capture/connections.ts";
+import { packetsIn } from "../../../../src/tools/import/capture/packets.ts";
+import { segmentIn } from "../../../../src/tools/import/capture/segments.ts";
 
 /** A TCP connection with all bytes that each side sent, in order. */
 export interface Connection {

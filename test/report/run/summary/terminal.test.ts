@@ -1,8 +1,8 @@
 import { describe, expect, it, test } from "vitest";
-import { undecidedText } from "../../../../src/report/explain/undecided-text.ts";
 import { formatMembership } from "../../../../src/report/run/summary/rows.ts";
 import { briefSummary, terminalSummary } from "../../../../src/report/run/summary/terminal.ts";
 import { wrap } from "../../../../src/report/text-layout.ts";
+import { undecidedText } from "../../../../src/tools/explain/report/undecided-text.ts";
 import { madeReport, madeReports } from "../../made-reports.ts";
 import { makeMeasurements } from "../../make-measurements.ts";
 import { reportOf } from "../../simulated-report.ts";

@@ -1,0 +1,136 @@
+import { createHash } from "node:crypto";
+import { resolve } from "node:path";
+import * as z from "zod";
+import { writeJson } from "../../report/json.ts";
+import { timeLeftByPace } from "../../runner/cost/time-left.ts";
+import { checkReportFolder } from "../../runner/files/report-folder.ts";
+import { engineVersion } from "../../runner/jobs/engine-version.ts";
+import { resumeAdvice } from "../../runner/jobs/fresh-start.ts";
+import type { JournalFormat, JournalReader, JournalWriter } from "../../runner/jobs/journal.ts";
+import { withSearchJournal } from "../../runner/jobs/open-journals.ts";
+import type { Io } from "../../runner/terminal/io.ts";
+import type { Simulator } from "../../runner/threads/simulator.ts";
+import { closingOnAbort } from "../../runner/threads/with-simulator.ts";
+import { runSettings, shownInResults } from "../../scenario/run-settings.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { createSweepProgress } from "../../studies/sweep/plan/sweep-progress.ts";
+import type { TrialQuestion } from "../explain/answer.ts";
+import type { Trial } from "./trial.ts";
+
+interface TrialJob extends Omit<TrialQuestion, "about"> {
+  readonly scenario: Scenario;
+  readonly seed: number;
+}
+
+/** Runs scenarios, and remembers in a journal what came of them. */
+export interface Trials {
+  /** All of them, as many at a time as there are threads; results in the same order. */
+  run(jobs: readonly TrialJob[]): Promise<Trial[]>;
+}
+
+function createTrials(options: {
+  readonly simulator: Simulator;
+  readonly width: number;
+  /** What an earlier process has finished; null for nothing. */
+  readonly finished: JournalReader<FinishedTrial> | null;
+  readonly journal: JournalWriter<FinishedTrial>;
+  readonly onDone: () => void;
+}): Trials {
+  const { simulator, width, finished, journal, onDone } = options;
+  const tryOne = async ({ scenario, seed, ...question }: TrialJob): Promise<Trial> => {
+    const key = keyOf({ scenario, seed, ...question });
+    const known = finished?.read(key);
+    if (known != null) return known.trial;
+    const trial = await simulator.explain({ scenario, seed, question: { about: "trial", ...question } }, () => {});
+    await journal.append({ key, trial });
+    return trial;
+  };
+  return {
+    async run(jobs) {
+      const trials: Trial[] = new Array(jobs.length);
+      const waiting = jobs.entries();
+      const lane = async () => {
+        for (const [index, job] of waiting) {
+          trials[index] = await tryOne(job);
+          onDone();
+        }
+      };
+      await Promise.all(Array.from({ length: Math.min(width, jobs.length) }, lane));
+      return trials;
+    },
+  };
+}
+
+/** Equal for equal runs. Unlike the runs of sweeps, these depend on what the scenario expects. */
+function keyOf({ scenario, seed, seeksFailure = false }: TrialJob): string {
+  const settings = runSettings(scenario, ...shownInResults, "expect", "tolerances", "gate");
+  const text = `${engineVersion()}\n${writeJson(settings)}\n${seed} ${seeksFailure}\n`;
+  return createHash("sha256").update(text).digest("hex").slice(0, 32);
+}
+
+interface TrialsOptions {
+  /** The report's folder, as the user would write it; the journal is beside it. */
+  readonly folder: string;
+  /** How many runs there will be, for the progress shown. */
+  readonly total: number;
+  /** Runs at a time. */
+  readonly jobs: number;
+  readonly quiet: boolean;
+  /** Whether the runs have code of the user's. */
+  readonly hasCode: boolean;
+}
+
+/**
+ * Lets `action` try scenarios. What it has tried is in a journal, so that the same command goes on where an earlier one
+ * was ended.
+ */
+export async function withTrials<Result>(
+  { folder, total, jobs, quiet, hasCode }: TrialsOptions,
+  simulator: Simulator,
+  io: Io,
+  action: (trials: Trials) => Promise<Result>,
+): Promise<Result> {
+  const journal = `${folder}.journal`;
+  checkReportFolder(resolve(io.cwd, folder), folder);
+  return withSearchJournal(journal, { format: trialFormat, hasCode }, io, async ({ reader: finished, writer }) => {
+    const progress = createSweepProgress(io, { total, timeLeft: timeLeftByPace(total, io.now), quiet });
+    try {
+      const onDone = () => progress.begin(0).end(0);
+      const trials = createTrials({ simulator, width: jobs, finished, journal: writer, onDone });
+      return await closingOnAbort(io.interrupted, simulator, () => action(trials));
+    } catch (error) {
+      progress.clear();
+      if (io.interrupted.aborted) io.err(`gossipsim: finished runs are in ${journal}; ${resumeAdvice(io.noCache)}\n`);
+      throw error;
+    } finally {
+      progress.clear();
+    }
+  });
+}
+
+interface FinishedTrial {
+  /** Identifies the run: equal keys, equal results. */
+  readonly key: string;
+  readonly trial: Trial;
+}
+
+const trialSchema = z.strictObject({
+  failures: z.array(z.strictObject({ name: z.string(), text: z.string() })),
+  /** JSON has no Infinity. */
+  strain: z.number().nullable(),
+  metrics: z.record(z.string(), z.number().nullable()).nullable(),
+  censored: z.array(z.string()).exactOptional(),
+  events: z.number().exactOptional(),
+  situations: z.array(z.string()),
+});
+
+const trialFormat: JournalFormat<FinishedTrial> = {
+  name: "gossipsim-exploration/1",
+  write: ({ key, trial }) => [key, { ...trial, strain: Number.isFinite(trial.strain) ? trial.strain : null }],
+  read(data) {
+    const entry = z.tuple([z.string().regex(/^\w{1,64}$/), trialSchema]).safeParse(data);
+    if (!entry.success) return null;
+    const [key, { strain, ...trial }] = entry.data;
+    return { key, trial: { ...trial, strain: strain ?? Number.POSITIVE_INFINITY } };
+  },
+};

@@ -1,0 +1,144 @@
+import { assertDefined, notNull } from "../../../kernel/assert.ts";
+import { sumBy } from "../../../kernel/sum.ts";
+import type { Time } from "../../../kernel/time.ts";
+import type { PacketLink } from "../../../network/observer.ts";
+import type { Formatter, FormatterOptions } from "../formats/export.ts";
+import type { NoteReader } from "../formats/notes.ts";
+import { captureNote, purposes } from "./capture-notes.ts";
+import { NotedMessages } from "./message-notes.ts";
+import { MessageRoom } from "./message-room.ts";
+import { type PacketBlock, PacketBuffer } from "./packet-buffer.ts";
+import { fileHead } from "./pcapng.ts";
+import { type CarriedMessage, SimulatedConnection } from "./simulated-connection.ts";
+
+type Side = PacketLink["side"];
+
+interface Captured {
+  readonly connection: SimulatedConnection;
+  /** Packets from before the export that readers need: the handshake, and what opens streams. */
+  opening: PacketBlock[];
+}
+
+const serverPort = 26_257;
+/** Linux's range of ephemeral ports. */
+const clientPorts = { first: 32_768, count: 28_000 } as const;
+
+/**
+ * A packet capture in pcapng, as if it had been made on the network cards of all nodes, for Wireshark and tshark. The
+ * messages are those of the run, and the IP packets add up to its bytes on the wire. Connections that were open when
+ * the export begins have their first packets in it.
+ */
+export function captureFormatter({ from, isCompressed, write }: FormatterOptions): Formatter {
+  const buffer = new PacketBuffer();
+  const room = new MessageRoom();
+  const packets = new OrderedPackets(buffer, write);
+  const captured = new Map<number, Captured>();
+  /** Both ends of each. */
+  const streams = new Map<number, readonly [NotedMessages, NotedMessages]>();
+  let connections = 0;
+
+  const follow = (client: number, server: number): void => {
+    const id = connections++;
+    const addresses = [
+      { id: client, port: clientPorts.first + (id % clientPorts.count) },
+      { id: server, port: serverPort },
+    ] as const;
+    captured.set(id, {
+      connection: new SimulatedConnection(addresses, { isCompressed, buffer }),
+      opening: [],
+    });
+  };
+
+  /** What the next packet carries. */
+  let message: CarriedMessage | null = null;
+
+  const readMessage = (notes: NoteReader): void => {
+    const stream = notes.word();
+    const side = notes.word() as Side;
+    const opening = notes.word();
+    const ends = streams.get(stream) ?? ([new NotedMessages(), new NotedMessages()] as const);
+    streams.set(stream, ends);
+    message = { stream, opening, whole: ends[side].read(notes, room) };
+  };
+
+  const readPacket = (notes: NoteReader): void => {
+    const id = notes.word();
+    const side = notes.word() as Side;
+    const bytes = notes.word();
+    const time = notes.time();
+    const purpose = assertDefined(purposes[notes.word()]);
+    const found = assertDefined(captured.get(id));
+    const content = purpose === "message" ? notNull(message) : purpose;
+    const made = found.connection.packets(time, side, content, bytes);
+    if (time >= from) {
+      for (const packet of found.opening) packets.add(packet);
+      for (const packet of made) packets.add(packet);
+      if (found.opening.length > 0) found.opening = [];
+    } else if (purpose === "handshake" || (purpose === "message" && notNull(message).opening > 0)) {
+      found.opening.push(...made);
+    }
+    if (purpose === "reset") captured.delete(id);
+  };
+
+  const readNote = (notes: NoteReader): void => {
+    const type = notes.word();
+    if (type === captureNote.connection) follow(notes.word(), notes.word());
+    else if (type === captureNote.received)
+      assertDefined(captured.get(notes.word())).connection.arrived(notes.word() as Side, notes.word());
+    else if (type === captureNote.written) packets.flush(notes.time());
+    else if (type === captureNote.message) readMessage(notes);
+    else if (type === captureNote.over) streams.delete(notes.word());
+    else readPacket(notes);
+  };
+
+  return {
+    read(notes) {
+      while (!notes.isAtEnd) readNote(notes);
+    },
+    finish: () => packets.flush(Number.POSITIVE_INFINITY),
+  };
+}
+
+/** Writes packets in the order of time, though some come late. */
+class OrderedPackets {
+  readonly #write: (content: Uint8Array) => void;
+  readonly #buffer: PacketBuffer;
+  #pending: PacketBlock[] = [];
+  /** Room for what is written together. */
+  #room = Buffer.alloc(0);
+
+  /** `buffer`: from which the packets are. */
+  constructor(buffer: PacketBuffer, write: (content: Uint8Array) => void) {
+    this.#buffer = buffer;
+    this.#write = write;
+    write(fileHead());
+  }
+
+  add(packet: PacketBlock): void {
+    this.#pending.push(packet);
+  }
+
+  /** Writes all before that time, of which none may come later. */
+  flush(before: Time): void {
+    this.#pending.sort((a, b) => a.time - b.time);
+    const end = this.#pending.findIndex(({ time }) => time >= before);
+    const due = this.#pending.splice(0, end < 0 ? this.#pending.length : end);
+    if (due.length > 0) this.#write(this.#joined(due));
+  }
+
+  /** Most blocks follow each other in memory already, and are copied together. */
+  #joined(blocks: readonly PacketBlock[]): Buffer {
+    const length = sumBy(blocks, ({ length }) => length);
+    if (length > this.#room.length) this.#room = Buffer.allocUnsafe(2 * length);
+    let at = 0;
+    for (let first = 0; first < blocks.length; ) {
+      const { chunk, offset } = assertDefined(blocks[first]);
+      let end = offset;
+      for (let next = blocks[first]; next?.chunk === chunk && next.offset === end; next = blocks[++first])
+        end += next.length;
+      at += chunk.bytes.copy(this.#room, at, offset, end);
+      this.#buffer.release(chunk, end - offset);
+    }
+    return this.#room.subarray(0, at);
+  }
+}

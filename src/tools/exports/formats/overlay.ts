@@ -1,0 +1,100 @@
+import type { Time } from "../../../kernel/time.ts";
+import { openConnections } from "../../../measure/members/open-connections.ts";
+import { followLiveness } from "../../../measure/world/liveness.ts";
+import type { Probe } from "../../../simulation/trace.ts";
+import type { ContentOptions, Exporter } from "./export.ts";
+
+/** The connections at one moment. */
+interface Overlay {
+  /** Nodes that are up, ascending. */
+  readonly nodes: readonly number[];
+  readonly edges: readonly { readonly client: number; readonly server: number; readonly since: Time }[];
+}
+
+/**
+ * Both formats have the same content: nodes with their site and group, and an edge from the client to the server of
+ * each connection.
+ */
+export function overlayExporter(format: "graphml" | "dot", { scenario, to, write }: ContentOptions): Exporter {
+  const up = new Set<number>();
+  const connections = openConnections();
+  /** Before anything that happens at `to` or later. */
+  const before =
+    <Event extends readonly unknown[]>(action: (time: Time, ...event: Event) => void) =>
+    (time: Time, ...event: Event) => {
+      if (time < to) action(time, ...event);
+    };
+  const liveness = followLiveness(
+    before((_, node: number, isLive: boolean) => (isLive ? up.add(node) : up.delete(node))),
+    before(connections.nodeDown),
+  );
+  const probe: Probe = {
+    ...liveness,
+    borrowsMessages: true,
+    nodeUp: before((...event: Parameters<typeof connections.nodeUp>) => {
+      liveness.nodeUp(event[0], event[1]);
+      connections.nodeUp(...event);
+    }),
+    messageReceived: before(connections.messageReceived),
+    connection: before(connections.connection),
+  };
+  const describe = (node: number) => {
+    const place = scenario.cluster.nodes[node - 1];
+    return { site: scenario.network.sites[place?.site ?? 0] ?? "", group: place?.group ?? "" };
+  };
+  return {
+    ...probe,
+    finish() {
+      const overlay = { nodes: [...up].sort((a, b) => a - b), edges: connections.all() };
+      write(format === "graphml" ? graphml(overlay, describe) : dot(overlay, describe));
+    },
+  };
+}
+
+type Describe = (node: number) => { readonly site: string; readonly group: string };
+
+function graphml({ nodes, edges }: Overlay, describe: Describe): string {
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    '<graphml xmlns="http://graphml.graphdrawing.org/xmlns">',
+    '  <key id="site" for="node" attr.name="site" attr.type="string"/>',
+    '  <key id="group" for="node" attr.name="group" attr.type="string"/>',
+    '  <key id="since" for="edge" attr.name="since_seconds" attr.type="double"/>',
+    '  <graph id="overlay" edgedefault="directed">',
+    ...nodes.map((node) => {
+      const { site, group } = describe(node);
+      return `    <node id="n${node}"><data key="site">${xml(site)}</data><data key="group">${xml(group)}</data></node>`;
+    }),
+    ...edges.map(
+      ({ client, server, since }) =>
+        `    <edge source="n${client}" target="n${server}"><data key="since">${since / 1e9}</data></edge>`,
+    ),
+    "  </graph>",
+    "</graphml>",
+    "",
+  ].join("\n");
+}
+
+/** XML cannot express control characters at all. */
+function xml(text: string): string {
+  return text
+    .replace(/[^\t\n\r -\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu, "\uFFFD")
+    .replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+}
+
+/** Sites are clusters, which Graphviz draws with a frame. */
+function dot({ nodes, edges }: Overlay, describe: Describe): string {
+  const sites = [...new Set(nodes.map((node) => describe(node).site))];
+  return [
+    "digraph overlay {",
+    ...sites.flatMap((site, index) => [
+      `  subgraph cluster_${index} {`,
+      `    label = "${site.replace(/["\\]/g, "\\$&")}";`,
+      ...nodes.filter((node) => describe(node).site === site).map((node) => `    n${node} [label = "${node}"];`),
+      "  }",
+    ]),
+    ...edges.map(({ client, server }) => `  n${client} -> n${server};`),
+    "}",
+    "",
+  ].join("\n");
+}

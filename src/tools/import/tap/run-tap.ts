@@ -1,0 +1,249 @@
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+import type { Info } from "../../../gossip/info.ts";
+import { nanosecondsSince1970 } from "../../../gossip/stamp.ts";
+import type { Duration } from "../../../kernel/time.ts";
+import { exactDuration, formatCount, formatDuration } from "../../../kernel/units.ts";
+import { UserError } from "../../../kernel/user-error.ts";
+import { quantile } from "../../../measure/stats/statistics.ts";
+import { preciseTime } from "../../../node/grpc/environment.ts";
+import { readClientIdentity } from "../../../node/process/certificates.ts";
+import { checkOwnFile } from "../../../runner/files/own-files.ts";
+import { writeReportFile } from "../../../runner/files/report-file.ts";
+import { shellCommand } from "../../../runner/terminal/command-lines.ts";
+import { exitCode } from "../../../runner/terminal/exit-code.ts";
+import type { Io } from "../../../runner/terminal/io.ts";
+import { scenarioName } from "../../../scenario/scenario-name.ts";
+import { clusterInFull, clusterSummary } from "../cluster-report/terminal.ts";
+import { ObservationError, type ObservedCluster } from "../cockroach/cluster.ts";
+import { ClusterObserver } from "../cockroach/observer.ts";
+import { scenarioText } from "../cockroach/scenario.ts";
+import { heardInfo } from "../heard-info.ts";
+import { RecordedTrace } from "./recorded-trace.ts";
+import { Tap } from "./tap.ts";
+
+export interface TapRequest {
+  readonly address: string;
+  readonly duration: Duration;
+  /** The folder for scenario, trace and summary; null: none is written. */
+  readonly out: string | null;
+  /** Print each info as a line of JSON, and no summary. */
+  readonly json: boolean;
+  readonly force: boolean;
+  /** The folder with a client's certificates; null: without TLS. */
+  readonly certificates: string | null;
+  /** Whose certificate to use; null: that of root, or else of node. */
+  readonly user: string | null;
+}
+
+/**
+ * Listens to a node of a running cluster, then writes a recording and a scenario of the cluster. An interruption ends
+ * it early and keeps the results so far. Throws `UserError` if no node responds.
+ */
+export async function runTap(request: TapRequest, io: Io): Promise<number> {
+  const { address, duration, out, json, force, certificates } = request;
+  const identity = certificates === null ? null : readClientIdentity(certificates, request.user, io.cwd);
+  if (out !== null) checkFolder(out, force, io);
+
+  const recorder = new TapRecorder(json ? io.out : null);
+  const pauses = new WatchedPauses();
+  let problem: string | null = null;
+  const end = new ListeningEnd(duration, io.interrupted);
+  const tap = new Tap(address, {
+    identity,
+    heard(infos, isFirst) {
+      try {
+        recorder.add(infos, isFirst);
+      } catch (error) {
+        end.fail(error);
+      }
+    },
+    state(now) {
+      problem = now;
+      const listens = `listening to ${address} for ${exactDuration(duration)}; Ctrl-C ends it earlier`;
+      io.err(now === null ? `${listens}\n` : `waiting for ${address}: ${now}\n`);
+    },
+  });
+  await end.reached.finally(() => tap.close());
+  pauses.stop();
+  if (recorder.count === 0) throw new UserError(`${address}: heard nothing (${problem ?? "the node has no infos"})`);
+
+  const cluster = recorder.observer.cluster();
+  if (!json) io.out(clusterSummary(cluster) + recorder.delayText());
+  if (pauses.warning !== "") io.err(`${pauses.warning}\n`);
+  if (out !== null) writeTapped({ out, address, cluster, trace: recorder.trace, warning: pauses.warning }, io);
+  return exitCode.ok;
+}
+
+/** Resolves when to stop listening: after the given time, at an interruption, or when printing fails. */
+class ListeningEnd {
+  readonly reached: Promise<void>;
+  fail: (error: unknown) => void = () => {};
+
+  constructor(duration: Duration, interrupted: AbortSignal) {
+    this.reached = new Promise<void>((resolve, reject) => {
+      const timer = setTimeout(resolve, duration / 1e6);
+      const end = () => {
+        clearTimeout(timer);
+        resolve();
+      };
+      if (interrupted.aborted) end();
+      else interrupted.addEventListener("abort", end, { once: true });
+      this.fail = (error) => {
+        clearTimeout(timer);
+        reject(error);
+      };
+    });
+  }
+}
+
+/**
+ * Detects when the process does not read for a while, because it or the machine is busy, or the reader of its output is
+ * slow. The tapped node then buffers some 90 kB, and beyond that keeps only the last version of each info.
+ */
+class WatchedPauses {
+  readonly #timer: NodeJS.Timeout;
+  #last = performance.now();
+  #longest = 0;
+
+  constructor() {
+    this.#timer = setInterval(() => {
+      const now = performance.now();
+      const pause = now - this.#last - interval;
+      this.#last = now;
+      if (pause > tolerated) this.#longest = Math.max(this.#longest, pause);
+    }, interval);
+  }
+
+  /** What may be missing; empty if there was no such pause. */
+  get warning(): string {
+    if (this.#longest === 0) return "";
+    const seconds = (this.#longest / 1000).toFixed(1);
+    return `nothing was read for ${seconds} s: updates that were replaced meanwhile may be missing`;
+  }
+
+  stop(): void {
+    clearInterval(this.#timer);
+  }
+}
+
+/** Milliseconds. */
+const interval = 100;
+const tolerated = 1000;
+
+const scenarioFile = "scenario.yaml";
+
+const kinds = { [scenarioFile]: "tappedScenario", "trace.csv": "tappedTrace", "summary.txt": "tappedSummary" } as const;
+
+/** A recording cannot be made again, so even the tap's own files are replaced only with `force`. Throws `UserError`. */
+function checkFolder(out: string, force: boolean, { cwd }: Io): void {
+  for (const [name, kind] of Object.entries(kinds)) {
+    const [path, shown] = [resolve(cwd, out, name), join(out, name)];
+    checkOwnFile(path, shown, kind);
+    if (!force && existsSync(path)) throw new UserError(`${shown} exists already; --force overwrites it`);
+  }
+}
+
+/**
+ * Writes a scenario of the cluster, the recording of what it published, and all that is known of it. Throws
+ * `UserError`.
+ */
+function writeTapped(
+  tapped: {
+    readonly out: string;
+    readonly address: string;
+    readonly cluster: ObservedCluster;
+    readonly trace: RecordedTrace;
+    /** What may be missing; empty for nothing. */
+    readonly warning: string;
+  },
+  io: Pick<Io, "cwd" | "out" | "err">,
+): void {
+  const { out, cluster, trace, warning } = tapped;
+  const { text, leftOut } = trace.csv(cluster);
+  const notes = [...(warning === "" ? [] : [warning]), ...leftOut.map((what) => `not in trace.csv: ${what}`)];
+  const files: Record<keyof typeof kinds, string> = {
+    [scenarioFile]: `${scenario(tapped)}\n${replayHint(trace.duration)}${notes.map((note) => `# ${note}\n`).join("")}`,
+    "trace.csv": text,
+    "summary.txt": `${clusterInFull(cluster)}${notes.map((note) => `\n${note}\n`).join("")}`,
+  };
+  for (const [name, content] of Object.entries(files)) {
+    const path = join(out, name);
+    writeReportFile(resolve(io.cwd, path), path, content);
+  }
+  const run = shellCommand(["npx", "gossipsim", "run", join(out, scenarioFile)]);
+  io.err(
+    `\nwrote ${Object.keys(files)
+      .map((name) => join(out, name))
+      .join(", ")}; run the scenario with: ${run}\n`,
+  );
+}
+
+function scenario({ out, address, cluster }: { out: string; address: string; cluster: ObservedCluster }): string {
+  try {
+    return scenarioText(cluster, { name: scenarioName(resolve(out)), source: `the gossip of ${address}`, rtt: null });
+  } catch (error) {
+    if (error instanceof ObservationError) throw new UserError(`${address}: ${error.message}`);
+    throw error;
+  }
+}
+
+/** Once the recording is over nobody publishes the sentinel, and nodes without it look for peers. */
+function replayHint(duration: Duration): string {
+  return [
+    "# trace.csv has all that was published while the tap listened. To replay it, put this in place of duration and workload above:",
+    `# duration: ${exactDuration(duration)}`,
+    "# workload:",
+    "#   - replay: trace.csv",
+    "",
+  ].join("\n");
+}
+
+/** Records the infos received by a tap, each version once. */
+export class TapRecorder {
+  readonly observer = new ClusterObserver({ isContinuous: true });
+  readonly trace = new RecordedTrace();
+  readonly #print: ((text: string) => void) | null;
+  /** Nanoseconds from the publication of each new version to its arrival. */
+  readonly #delays: number[] = [];
+  /** The number of versions received so far. */
+  count = 0;
+
+  /** `print` gets a line of JSON for each version; null: nothing is printed. */
+  constructor(print: ((text: string) => void) | null) {
+    this.#print = print;
+  }
+
+  /** `isFirst`: the infos were there when the tap connected. `arrival`: nanoseconds since 1970. */
+  add(infos: readonly Info[], isFirst: boolean, arrival: bigint = preciseTime()): void {
+    const fresh = infos.filter((info) => this.observer.info(heardInfo(info)));
+    this.count += fresh.length;
+    this.trace.add(fresh, isFirst);
+    if (!isFirst)
+      for (const { originStamp } of fresh) this.#delays.push(Number(arrival - nanosecondsSince1970(originStamp)));
+    this.#print?.(fresh.map((info) => `${JSON.stringify(lineOf(info, arrival))}\n`).join(""));
+  }
+
+  /** How long new versions took to get here, as a line; empty where there was none. */
+  delayText(): string {
+    const delays = Float64Array.from(this.#delays).sort();
+    if (delays.length === 0) return "";
+    const [median, p99] = [50, 99].map((percent) => formatDuration(quantile(delays, percent) ?? 0));
+    const versions = `${formatCount(delays.length)} ${delays.length === 1 ? "update" : "updates"}`;
+    return `\npropagation delay to this tap: median ${median}, p99 ${p99} (${versions}; includes clock offsets)\n`;
+  }
+}
+
+/** With the names that `/_status/gossip/local` has, and the time of arrival. */
+function lineOf({ key, value, originStamp, ttlStamp, nodeId, peerId, hops }: Info, arrival: bigint): object {
+  return {
+    key,
+    nodeId,
+    peerId,
+    hops,
+    origStamp: String(nanosecondsSince1970(originStamp)),
+    ttlStamp: String(nanosecondsSince1970(ttlStamp)),
+    rawBytes: Buffer.from(value.bytes).toString("base64"),
+    arrivalStamp: String(arrival),
+  };
+}
