@@ -11,7 +11,7 @@ const packagesOf: Record<string, readonly string[]> = {
   network: [],
   gossip: ["protobufjs", "crc-32", "long"],
   node: ["protobufjs", "crc-32", "snappy", "@exodus/bytes", "write-file-atomic"],
-  protocols: ["yaml"],
+  protocols: [],
   scenario: [
     "yaml",
     "zod",
@@ -24,18 +24,17 @@ const packagesOf: Record<string, readonly string[]> = {
   ],
   simulation: [],
   measure: [],
+  cockroach: [],
   report: [
     "chart.js",
     "chartjs-node-canvas",
     "@napi-rs/canvas",
-    "protobufjs",
     "yaml",
     "zod",
     "fast-xml-builder",
     "fflate",
     "hyparquet-writer",
   ],
-  cockroach: ["zod"],
   runner: [
     "acorn",
     "fflate",
@@ -46,16 +45,37 @@ const packagesOf: Record<string, readonly string[]> = {
     "import-meta-resolve",
     "piscina",
     "crc-32",
-    "yauzl",
     "zod",
-    "bullmq",
-    "ioredis",
   ],
   studies: ["zod"],
   library: [],
   cli: ["fflate", "yaml", "yargs", "zod", "open"],
+  tools: [
+    "bullmq",
+    "ioredis",
+    "import-meta-resolve",
+    "crc-32",
+    "fast-xml-builder",
+    "fflate",
+    "protobufjs",
+    "yaml",
+    "yauzl",
+    "zod",
+  ],
 };
 const rooms = Object.keys(packagesOf);
+
+/** The only files outside `tools` that may import a tool. */
+const entryPoints = [
+  "cli/cli.ts",
+  "cli/commands/run/command.ts",
+  "cli/commands/sweep/command.ts",
+  "index.ts",
+  "library/assertion/assert-scenario.ts",
+  "library/simulation.ts",
+  "runner/threads/simulation-worker.ts",
+  "runner/threads/worker-task.ts",
+];
 
 /** Rooms that may use only some of the earlier ones. */
 const narrower: Record<string, readonly string[]> = {
@@ -63,11 +83,13 @@ const narrower: Record<string, readonly string[]> = {
   node: ["kernel", "gossip"],
   // A shipped protocol gets no more than a user's module could.
   protocols: ["kernel"],
+  cockroach: ["kernel", "network", "gossip", "node", "protocols", "scenario", "simulation"],
 };
 
 /** Files in which the machine may be touched: charts need a native library and a font file. */
 const impure = (file: string) =>
   /^(?:cli|library|runner|node(?!\/app)|report\/web|studies\/\w+\/plan)\//.test(file) ||
+  /^tools\/(?:\w+\/[^/]+$|programs|play|import\/(?:tap|capture)|tune\/plan)/.test(file) ||
   ["report/charts/render.ts", "report/package-folder.ts"].includes(file);
 
 const files = readdirSync(src, { recursive: true, encoding: "utf8" })
@@ -81,6 +103,7 @@ function forbiddenImports(file: string, text: string): string[] {
   const room = roomOf(file);
   const earlier = rooms.slice(0, rooms.indexOf(room)).filter((other) => narrower[room]?.includes(other) ?? true);
   const allowed = [room, ...earlier, ...packagesOf[room]!, ...(impure(file) ? ["node:"] : [])];
+  if (entryPoints.includes(file)) allowed.push("tools");
   return importsOf(text)
     .map(({ source }) => targetOf(file, source))
     .filter((target) => !allowed.includes(target));
@@ -129,9 +152,11 @@ describe("rooms", () => {
     expect(particular).toEqual([]);
   });
 
-  test("only its registry entry imports memberlist, so that it can be deleted", () => {
+  test("of the simulator, only its registry entry imports memberlist", () => {
     const users = files.filter(({ text }) => importsOf(text).some(({ source }) => source.includes("/memberlist/")));
-    expect(users.map(({ file }) => file)).toEqual(["scenario/protocol/registry.ts"]);
+    expect(users.map(({ file }) => file).filter((file) => roomOf(file) !== "tools")).toEqual([
+      "scenario/protocol/registry.ts",
+    ]);
   });
 
   test("clients, servers and policies reach records through the store alone", () => {
@@ -149,6 +174,33 @@ describe("rooms", () => {
       { source: "../k/l.ts", typeOnly: false, isDynamic: false },
       { source: "m", typeOnly: false, isDynamic: true },
     ]);
+  });
+});
+
+describe("tools", () => {
+  const tools = foldersIn(join(src, "tools"));
+  const toolOf = (file: string) => /^tools\/(\w+)\//.exec(file)?.[1];
+  const toolsIn = ({ file, text }: { file: string; text: string }) =>
+    importsOf(text).flatMap(({ source }) => toolOf(new URL(source, `file:///${file}`).pathname.slice(1)) ?? []);
+
+  test("have a folder each, which test mirrors and src/README.md lists", () => {
+    expect(foldersIn(join(src, "../test/tools"))).toEqual(tools);
+    const page = readFileSync(join(src, "README.md"), "utf8");
+    expect([...page.matchAll(/^\| \[`(\w+)`\]\(tools\//gm)].map(([, tool]) => tool)).toEqual(tools);
+  });
+
+  test("are named by at most eight other files, the entry points", () => {
+    const naming = files.filter((one) => toolOf(one.file) === undefined && toolsIn(one).length > 0);
+    expect(naming.map(({ file }) => file).sort()).toEqual(entryPoints);
+    expect(naming.length).toBeLessThanOrEqual(8);
+  });
+
+  test("hardly use each other", () => {
+    const uses = files.flatMap((one) => {
+      const own = toolOf(one.file);
+      return toolsIn(one).flatMap((other) => (own === undefined || own === other ? [] : `${own} uses ${other}`));
+    });
+    expect(new Set(uses)).toEqual(new Set(["explore uses explain", "tune uses queue"]));
   });
 });
 
@@ -212,7 +264,7 @@ describe("a thread that simulates", () => {
   test("loads nothing that reads scenarios or writes files", () => {
     const loaded = loadedBy("runner/threads/simulation-worker.ts");
     expect(loaded.length).toBeGreaterThan(100);
-    expect(loaded.filter((name) => /^(?:report|studies|cli)\/|^(?:yaml|zod|fflate)$/.test(name))).toEqual([]);
+    expect(loaded.filter((name) => /^(?:report|studies|cli|tools)\/|^(?:yaml|zod|fflate)$/.test(name))).toEqual([]);
   });
 });
 

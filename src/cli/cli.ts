@@ -10,7 +10,7 @@ import { importCommand } from "../tools/import/command.ts";
 import { tap } from "../tools/import/tap/command.ts";
 import { play } from "../tools/play/command.ts";
 import { worker } from "../tools/queue/command.ts";
-import { tune } from "../tools/tune/command.ts";
+import { tune, tuningCheck } from "../tools/tune/command.ts";
 import { verify } from "../tools/verify/command.ts";
 import type { Command } from "./command.ts";
 import { check } from "./commands/check/command.ts";
@@ -22,7 +22,7 @@ import { node } from "./commands/node/command.ts";
 import { run } from "./commands/run/command.ts";
 import { schema } from "./commands/schema.ts";
 import { sweep } from "./commands/sweep/command.ts";
-import { validate } from "./commands/validate.ts";
+import { validateWith } from "./commands/validate.ts";
 import { view } from "./commands/view.ts";
 import { readArguments } from "./read-arguments.ts";
 
@@ -39,7 +39,7 @@ const others: readonly Command[] = [
   ].map(withAllowCode),
   play,
   view,
-  validate,
+  validateWith(tuningCheck),
   list,
   init,
   importCommand,

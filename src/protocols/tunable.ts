@@ -22,3 +22,17 @@ export interface TuningContext {
   /** The metrics that the scenario optimizes or limits. */
   readonly metrics: readonly string[];
 }
+
+export interface ConfigurationToWrite {
+  readonly preset: string;
+  /** All of them, in base units. */
+  readonly options: Readonly<Record<string, unknown>>;
+  /** Options to write even where they are the preset's. */
+  readonly chosen: readonly string[];
+}
+
+/** Lines for the configuration of a real program. */
+export interface WrittenConfiguration {
+  readonly program: string;
+  readonly lines: readonly string[];
+}

@@ -17,12 +17,9 @@ export const schema: Command = {
   },
   examples: [["schema > scenario.schema.json", "save it for an editor"]],
   prepare: (given) => async (io) => {
-    if (given.flag("events")) {
-      const { eventSchema } = await import("../../tools/exports/formats/event-schema.ts");
-      io.out(`${JSON.stringify(eventSchema.toJSONSchema(), null, 2)}\n`);
-      return exitCode.ok;
-    }
-    io.out(readFileSync(schemaFile, "utf8"));
+    io.out(
+      readFileSync(given.flag("events") ? join(packageFolder, "schema", "events.schema.json") : schemaFile, "utf8"),
+    );
     return exitCode.ok;
   },
 };

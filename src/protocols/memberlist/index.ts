@@ -1,4 +1,3 @@
-import { isConfiguration } from "../../tools/import/memberlist/recognise.ts";
 import type { ClusterHost, RestartRule } from "../cluster-host.ts";
 import type { Protocol, ShippedProtocol } from "../protocol.ts";
 import type { Tunable, TuningContext } from "../tunable.ts";
@@ -64,15 +63,7 @@ const protocol: Protocol<MemberlistOptions, MemberlistMessage, MemberlistNode> &
 export const memberlist: ShippedProtocol<MemberlistOptions> = {
   protocol,
   presets: memberlistPresets,
-  configuration: {
-    reads:
-      "the configuration, Helm values, manifests or Compose file of Mimir, Loki, Tempo, Cortex or Consul (name the product with --as)",
-    recognises: isConfiguration,
-    // Loaded on demand, since a thread that simulates needs no YAML parser.
-    read: async (files, options) =>
-      (await import("../../tools/import/memberlist/read.ts")).readMemberlistConfiguration(files, options),
-    write: writeMemberlistConfiguration,
-  },
+  configuration: writeMemberlistConfiguration,
   tunable: memberlistTunable,
   defaults: routingDefaults,
   timing: memberlistTiming,

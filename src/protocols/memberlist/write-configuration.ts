@@ -1,5 +1,5 @@
 import { millisecond, second } from "../../kernel/time.ts";
-import type { ConfigurationToWrite, WrittenConfiguration } from "../../tools/import/memberlist/configuration.ts";
+import type { ConfigurationToWrite, WrittenConfiguration } from "../tunable.ts";
 import { type MemberlistOptions, memberlistOptions, routingDefaults } from "./options.ts";
 import { memberlistPresets } from "./presets.ts";
 import { type ConfiguredProgram, dskitProgram, programWith } from "./programs.ts";

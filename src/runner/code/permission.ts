@@ -22,7 +22,7 @@ export function refusingCode(simulator: Simulator): Simulator {
     summarize: async (job, onProgress, limit) => simulator.summarize(checked(job), onProgress, limit),
     estimate: async (job, timeoutMs) => simulator.estimate(checked(job), timeoutMs),
     replay: async (job) => simulator.replay(checked(job)),
-    explain: async (job, onProgress) => simulator.explain(checked(job), onProgress),
+    ask: async (job, onProgress) => simulator.ask(checked(job), onProgress),
     close: () => simulator.close(),
   };
 }

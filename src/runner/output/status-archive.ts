@@ -6,6 +6,7 @@ import { infoStatus, type RecordsJson } from "../../gossip/info-status.ts";
 import { sumBy } from "../../kernel/sum.ts";
 import { type Duration, second, type Time } from "../../kernel/time.ts";
 import type { Inspection } from "../../simulation/inspection.ts";
+import type { SimulationJob } from "../threads/simulator.ts";
 
 /**
  * Only so that the archive is the same each time: it has no time of its own. Without a time zone, since zip archives
@@ -73,4 +74,9 @@ export class StatusArchive implements Inspection<InspectedNode> {
 /** `10s`; fractions of a second as `10.25s`. */
 function momentOf(time: Time): string {
   return `${Number((time / second).toFixed(9))}s`;
+}
+
+/** Collects what nodes know, if the job asks for it. */
+export function statusesOf({ statusInterval }: SimulationJob): StatusArchive | null {
+  return statusInterval === undefined ? null : new StatusArchive(statusInterval);
 }

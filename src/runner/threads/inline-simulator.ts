@@ -1,37 +1,16 @@
-import { finishNow } from "../../kernel/resumable.ts";
-import type { Simulator } from "./simulator.ts";
+import type { OnProgress, Simulator } from "./simulator.ts";
+import type { WorkerTask } from "./worker-task.ts";
 
 /** Simulates in the calling thread, one run at a time: interrupts take effect only between runs. */
 export function createInlineSimulator(): Simulator {
+  const perform = async <Answer>(task: WorkerTask, onProgress: OnProgress = () => {}): Promise<Answer> =>
+    (await import("./worker-task.ts")).performTask(task, onProgress) as Promise<Answer>;
   return {
-    async simulate(job, onProgress) {
-      if (job.isReal) {
-        const [{ runSeedForReal }, { inlineGrpcThreads }] = await Promise.all([
-          import("../../tools/real/run-seed.ts"),
-          import("../../tools/real/grpc-threads.ts"),
-        ]);
-        return runSeedForReal(job, onProgress, inlineGrpcThreads());
-      }
-      const { prepareJob } = await import("./simulate-job.ts");
-      return finishNow((await prepareJob(job, onProgress))());
-    },
-    async summarize(job, onProgress) {
-      const { summarizeRun } = await import("../output/run-summary.ts");
-      return summarizeRun(job, onProgress);
-    },
-    async estimate(job, timeoutMs) {
-      const { estimate } = await import("../cost/cost-trial.ts");
-      return finishNow(estimate(job, timeoutMs));
-    },
-    async replay(job) {
-      const { scenario, seed, wire, from, to } = job;
-      const { replayWindow } = await import("../replay-window.ts");
-      return replayWindow(scenario, seed, wire, { from, to });
-    },
-    async explain(job, onProgress) {
-      const { explain } = await import("../../tools/explain/answer.ts");
-      return finishNow(explain(job, onProgress));
-    },
+    simulate: (job, onProgress) => perform({ kind: "simulate", id: 0, job }, onProgress),
+    summarize: (job, onProgress) => perform({ kind: "summarize", id: 0, job }, onProgress),
+    estimate: (job, timeoutMs) => perform({ kind: "estimate", id: 0, job, timeoutMs }),
+    replay: (job) => perform({ kind: "replay", id: 0, job }),
+    ask: (job, onProgress) => perform({ kind: "ask", id: 0, job }, onProgress),
     async close() {},
   };
 }

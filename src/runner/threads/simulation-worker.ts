@@ -1,11 +1,10 @@
 import { parentPort, workerData } from "node:worker_threads";
-import { finishNow } from "../../kernel/resumable.ts";
 import { isProgram } from "../../scenario/protocol/settings.ts";
 import { fullArenaAsOutOfMemory } from "../memory/out-of-memory.ts";
 import { errorConsole } from "../terminal/error-console.ts";
 import type { OnProgress } from "./simulator.ts";
 import { toThread } from "./thread-error.ts";
-import { prepareTask, throttled, type WorkerTask } from "./worker-task.ts";
+import { performTask, throttled, type WorkerTask } from "./worker-task.ts";
 
 /** Progress of a task. */
 export interface WorkerProgress {
@@ -22,9 +21,7 @@ export default async function (task: WorkerTask): Promise<unknown> {
   try {
     if (isProgram(scenario.protocol))
       return await (await import("../../tools/programs/launch.ts")).performProgramTask(task, post);
-    if (task.kind === "simulate" && task.job.isReal)
-      return await (await import("../../tools/real/run-seed.ts")).runSeedForReal(task.job, throttled(post));
-    return finishNow((await prepareTask(task, throttled(post)))());
+    return await performTask(task, throttled(post));
   } catch (error) {
     throw toThread(fullArenaAsOutOfMemory(error, scenario));
   }

@@ -7,8 +7,6 @@ import type { Readings } from "../../measure/metrics/readings.ts";
 import type { ConvergenceCurves } from "../../measure/updates/convergence-curves.ts";
 import type { Run } from "../../report/run/report.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import type { Answer, ExplainJob, Question } from "../../tools/explain/answer.ts";
-import type { ExportFile } from "../../tools/exports/export-files.ts";
 import type { GivenCode } from "../code/user-code.ts";
 import type { HaltFlag } from "./halt.ts";
 
@@ -25,8 +23,8 @@ export interface Simulator {
   estimate(job: SimulationJob, timeoutMs: number): Promise<RunEstimate>;
   /** Describes what a run does in a window of its events. Rejects as `simulate` does. */
   replay(job: ReplayJob): Promise<ReplayedWindow>;
-  /** Answers a question about a run, by running it once more. Rejects as `simulate` does. */
-  explain<Asked extends Question>(job: ExplainJob<Asked>, onProgress: OnProgress): Promise<Answer<Asked>>;
+  /** Answers a question about a run, with the probes of the tool that asks. Rejects as `simulate` does. */
+  ask<Answer>(job: QuestionJob, onProgress: OnProgress): Promise<Answer>;
   /** Closes the simulator. Runs in progress reject. */
   close(): Promise<void>;
 }
@@ -56,6 +54,30 @@ export interface SimulationJob {
   readonly halt?: HaltFlag;
   /** An error of the user's code ends the run with the results so far, instead of rejecting. */
   readonly endsAtError?: boolean;
+}
+
+/** A file to write during a run; its extension tells the format. */
+export interface ExportFile extends Selection {
+  readonly path: string;
+  /** The path as the user gave it, for messages. */
+  readonly shown: string;
+  /** Nanoseconds of virtual time. */
+  readonly from: number;
+  readonly to: number;
+}
+
+/** What an export is about. */
+export interface Selection {
+  /** Only what happens at these nodes; null: at all of them. */
+  readonly nodes: readonly number[] | null;
+  /** Only infos whose keys fit one of these patterns, and the messages that carry such; none: all. */
+  readonly keys: readonly string[];
+}
+
+/** Questions and their answers are plain data, which threads can exchange. */
+export interface QuestionJob<Question = { readonly about: string }>
+  extends Pick<SimulationJob, "scenario" | "seed" | "given"> {
+  readonly question: Question;
 }
 
 export interface SimulationResult {

@@ -30,7 +30,7 @@ function onDemand(create: () => Promise<Simulator>): Simulator {
     summarize: async (...args) => (await simulator()).summarize(...args),
     estimate: async (...args) => (await simulator()).estimate(...args),
     replay: async (...args) => (await simulator()).replay(...args),
-    explain: async (job, onProgress) => (await simulator()).explain(job, onProgress),
+    ask: async (job, onProgress) => (await simulator()).ask(job, onProgress),
     async close() {
       isClosed = true;
       // A failure to start has already rejected the runs.

@@ -21,6 +21,7 @@ import { Explorer, type TryAll } from "./search/explorer.ts";
 import { defaultRuns } from "./search/search.ts";
 import { shrinkBug } from "./search/shrink-bug.ts";
 import { Space } from "./search/space.ts";
+import type { Trial } from "./trial.ts";
 
 /**
  * Searches under invented faults. Returns the message of the failed test, with the shrunk scenario, or null. `first` is
@@ -118,7 +119,7 @@ function trying(simulator: Simulator, options: AssertScenarioOptions): TryAll {
     options.signal?.throwIfAborted();
     return Promise.all(
       jobs.map(({ scenario, seed }) =>
-        simulator.explain({ scenario, seed, question, ...(given && { given }) }, () => {}),
+        simulator.ask<Trial>({ scenario, seed, question, ...(given && { given }) }, () => {}),
       ),
     );
   };

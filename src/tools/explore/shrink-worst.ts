@@ -56,7 +56,7 @@ export async function shrinkWorst(
   const metric = goal.kind === "metric" ? goal.metric.name : "";
   const explained = isExplainable(metric)
     ? await explainMetric(smallest, metric as MetricName, (question) =>
-        simulator.explain({ scenario: smallest, seed: worst.seed, question }, () => {}),
+        simulator.ask({ scenario: smallest, seed: worst.seed, question }, () => {}),
       )
     : null;
   const text = failure?.text ?? formatGoalValue(goal, worst);

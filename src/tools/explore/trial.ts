@@ -6,6 +6,9 @@ import { allVerdicts } from "../../report/run/report.ts";
 import type { BoundVerdict } from "../../report/run/verdicts.ts";
 import type { GivenCode } from "../../runner/code/user-code.ts";
 import { driverOf } from "../../runner/drivers.ts";
+import type { QuestionJob } from "../../runner/threads/simulator.ts";
+import type { Expectation } from "../../scenario/expect/settings.ts";
+import { traitsOf } from "../../scenario/metrics/catalog.ts";
 import { scenarioOfSeed } from "../../scenario/overlay/of-seed.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { unproven } from "../../simulation/convergence.ts";
@@ -41,12 +44,29 @@ export interface Failure {
   readonly text: string;
 }
 
-/** Runs a scenario with one seed. A crash of the simulation is a failure like any other. */
-export function* resumableTrial(
-  scenario: Scenario,
+/** Asks for the result of a trial. */
+export interface TrialQuestion {
+  readonly about: "trial";
+  /** The search looks for a failure, and not for the worst value of a metric. */
+  readonly seeksFailure?: boolean;
+}
+
+export function answerTrial(
+  { scenario, question, given }: QuestionJob<TrialQuestion>,
   options: Omit<RunOptions, "probes">,
-  given?: GivenCode,
 ): Resumable<Trial> {
+  // Most faults lose some update, and waiting for it is of no use unless a limit depends on it.
+  const isImpatient = question.seeksFailure === true && scenario.expect.every(isDecidedAtDuration);
+  return resumableTrial(scenario, { ...options, isImpatient }, given);
+}
+
+function isDecidedAtDuration({ metric }: Expectation): boolean {
+  const { family = "", instrument } = traitsOf(metric);
+  return ["traffic", "gauge", "protocol", "application"].includes(family) && instrument !== "costs";
+}
+
+/** Runs a scenario with one seed. A crash of the simulation is a failure like any other. */
+function* resumableTrial(scenario: Scenario, options: Omit<RunOptions, "probes">, given?: GivenCode): Resumable<Trial> {
   const coverage = coverageProbe();
   const driver = driverOf(scenarioOfSeed(scenario, options.seed), given);
   const measured = measure(driver);

@@ -14,8 +14,7 @@ import { closingOnAbort } from "../../runner/threads/with-simulator.ts";
 import { runSettings, shownInResults } from "../../scenario/run-settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { createSweepProgress } from "../../studies/sweep/plan/sweep-progress.ts";
-import type { TrialQuestion } from "../explain/answer.ts";
-import type { Trial } from "./trial.ts";
+import type { Trial, TrialQuestion } from "./trial.ts";
 
 interface TrialJob extends Omit<TrialQuestion, "about"> {
   readonly scenario: Scenario;
@@ -41,7 +40,7 @@ function createTrials(options: {
     const key = keyOf({ scenario, seed, ...question });
     const known = finished?.read(key);
     if (known != null) return known.trial;
-    const trial = await simulator.explain({ scenario, seed, question: { about: "trial", ...question } }, () => {});
+    const trial = await simulator.ask<Trial>({ scenario, seed, question: { about: "trial", ...question } }, () => {});
     await journal.append({ key, trial });
     return trial;
   };

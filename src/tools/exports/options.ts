@@ -1,8 +1,10 @@
 import type { Arguments, Command } from "../../cli/command.ts";
-import type { RunRequest } from "../../cli/commands/run/run-scenarios.ts";
+import type { ExportRequest } from "../../cli/commands/run/run-scenarios.ts";
 import { readTime } from "../../cli/option-values.ts";
 import { setHint } from "../../cli/scenario-arguments.ts";
+import { exactDuration } from "../../kernel/units.ts";
 import { UserError } from "../../kernel/user-error.ts";
+import type { AskedExports } from "./asked-exports.ts";
 import { exportFormatOf, exportFormats, selectable } from "./formats/export-format.ts";
 
 export const exportOptions: Command["options"] = {
@@ -23,7 +25,7 @@ export const exportOptions: Command["options"] = {
   },
 };
 
-export function readExports(given: Arguments): RunRequest["exports"] {
+export function readExports(given: Arguments): ExportRequest {
   const files = given.list("export");
   for (const file of files) {
     if (exportFormatOf(file) !== undefined) continue;
@@ -40,7 +42,22 @@ export function readExports(given: Arguments): RunRequest["exports"] {
   const keys = (given.text("keys") ?? "").split(",").filter((key) => key !== "");
   checkSelectable(files, "nodes", nodes !== null);
   checkSelectable(files, "keys", keys.length > 0);
-  return { files, ...readWindow(given.text("window")), nodes, keys };
+  const asked = { files, ...readWindow(given.text("window")), nodes, keys };
+  return {
+    options: exportArguments(asked),
+    filesFor: async (scenarios, cwd) =>
+      files.length === 0 ? [] : (await import("./asked-exports.ts")).exportFiles(asked, scenarios, cwd),
+  };
+}
+
+/** An export changes what a run executes, so a failure may not happen without it. */
+function exportArguments({ files, from, to, nodes, keys }: AskedExports): string[] {
+  return [
+    ...files.flatMap((file) => ["--export", file]),
+    ...(to === null ? [] : ["--window", `${exactDuration(from)}-${exactDuration(to)}`.replaceAll(" ", "")]),
+    ...(nodes === null ? [] : ["--nodes", nodes.join(",")]),
+    ...(keys.length === 0 ? [] : ["--keys", keys.join(",")]),
+  ];
 }
 
 function checkSelectable(files: readonly string[], what: keyof typeof selectable, isAsked: boolean): void {

@@ -23,10 +23,10 @@ import { observeText } from "./cockroach/sources.ts";
 import { heardInfo } from "./heard-info.ts";
 import {
   cockroachInputs,
-  configurationReaders,
   findConfiguration,
   type ImportRequest,
   importConfiguration,
+  memberlistInputs,
   outputPath,
   refuseUnknownConfiguration,
 } from "./import-configuration.ts";
@@ -84,9 +84,9 @@ async function readInto(observer: ClusterObserver, file: string, io: Io): Promis
     return;
   }
   if (problems.length === 0) await refuseUnknownConfiguration(file, io);
-  const others = configurationReaders.map(({ reads }) => `; or ${reads}`).join("");
   throw new UserError(
-    problems[0] ?? `${file}: found no gossip of a CockroachDB cluster; expected ${cockroachInputs}${others}`,
+    problems[0] ??
+      `${file}: found no gossip of a CockroachDB cluster; expected ${cockroachInputs}; or ${memberlistInputs}`,
   );
 }
 

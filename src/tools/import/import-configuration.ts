@@ -9,12 +9,13 @@ import { shellCommand } from "../../runner/terminal/command-lines.ts";
 import { exitCode } from "../../runner/terminal/exit-code.ts";
 import type { Io } from "../../runner/terminal/io.ts";
 import { nearestName } from "../../scenario/nearest-name.ts";
-import { shippedProtocols } from "../../scenario/protocol/registry.ts";
 import { scenarioName } from "../../scenario/scenario-name.ts";
 import { readBundle } from "./bundle.ts";
 import { configurationSummary } from "./configuration-summary.ts";
 import { deploymentScenario, networkAssumption } from "./deployment-scenario.ts";
-import { ConfigurationError, type ConfigurationReader, type ConfigurationText } from "./memberlist/configuration.ts";
+import { ConfigurationError, type ConfigurationText } from "./memberlist/configuration.ts";
+import { readMemberlistConfiguration } from "./memberlist/read.ts";
+import { isConfiguration } from "./memberlist/recognise.ts";
 
 export interface ImportRequest {
   /** Files, folders and archives. */
@@ -31,9 +32,8 @@ export interface ImportRequest {
   readonly nodes: number | null;
 }
 
-export const configurationReaders: readonly ConfigurationReader[] = shippedProtocols.flatMap(
-  ({ configuration }) => configuration ?? [],
-);
+export const memberlistInputs =
+  "the configuration, Helm values, manifests or Compose file of Mimir, Loki, Tempo, Cortex or Consul (name the product with --as)";
 
 export const cockroachInputs =
   'the answer of /_status/gossip/local, a debug zip, the output of "cockroach debug gossip-values", a log, or packets that are not encrypted';
@@ -45,31 +45,24 @@ function mayBeConfiguration({ name, text }: ConfigurationText): boolean {
   );
 }
 
-export interface FoundConfiguration {
-  readonly reader: ConfigurationReader;
-  readonly texts: readonly ConfigurationText[];
-}
-
-/** Null unless all files are texts, and one of them is the configuration of a program that a protocol knows. */
-export async function findConfiguration({ files, product }: ImportRequest, io: Io): Promise<FoundConfiguration | null> {
+/** Null unless all files are texts, and one of them is the configuration of a program that uses memberlist. */
+export async function findConfiguration(
+  { files, product }: ImportRequest,
+  io: Io,
+): Promise<ConfigurationText[] | null> {
   const texts = await textsOf(
     files.flatMap((path) => configurationFilesIn(path, io)),
     io,
     (text) => product !== null || mayBeConfiguration(text),
   );
-  const reader = configurationReaders.find((one) => texts.some(({ text }) => product !== null || one.recognises(text)));
-  return reader === undefined ? null : { reader, texts };
+  return texts.some(({ text }) => product !== null || isConfiguration(text)) ? texts : null;
 }
 
 /** Makes a scenario from the settings of a real program, or prints what it would take from them. */
-export async function importConfiguration(
-  configuration: FoundConfiguration,
-  request: ImportRequest,
-  io: Io,
-): Promise<number> {
+export function importConfiguration(texts: readonly ConfigurationText[], request: ImportRequest, io: Io): number {
   const { what, out, rtt, files } = request;
   if (rtt !== null) throw new UserError("--rtt: not with a configuration; set network.sites in the scenario");
-  const found = await readConfiguration(configuration, request);
+  const found = readConfiguration(texts, request);
   const read = { ...found, assumed: [...found.assumed, networkAssumption] };
   if (what !== "scenario") {
     io.out(what === "json" ? `${JSON.stringify(read, null, 2)}\n` : configurationSummary(read));
@@ -87,12 +80,14 @@ export async function importConfiguration(
 
 type Choices = Pick<ImportRequest, "product" | "cluster" | "nodes">;
 
-function readConfiguration({ reader, texts }: FoundConfiguration, { product, cluster, nodes }: Choices) {
-  return reader.read(texts, { product, cluster, nodes, nearestName }).catch((error: unknown) => {
+function readConfiguration(texts: readonly ConfigurationText[], { product, cluster, nodes }: Choices) {
+  try {
+    return readMemberlistConfiguration(texts, { product, cluster, nodes, nearestName });
+  } catch (error) {
     throw error instanceof ConfigurationError
       ? new UserError(visibleLine(error.message), ...error.details.map((line) => `  ${visibleLine(line)}`))
       : error;
-  });
+  }
 }
 
 /** Says why YAML or HCL that nothing recognized is of no use: its syntax error, or else that it shows no product. */
@@ -108,11 +103,9 @@ export async function refuseUnknownConfiguration(path: string, io: Io): Promise<
     throw new UserError(
       `${path}: this deploys CockroachDB, whose gossip is imported from a running cluster: give ${cockroachInputs}. Without a cluster, start from \`gossipsim init\``,
     );
-  for (const reader of configurationReaders)
-    await readConfiguration({ reader, texts }, { product: null, cluster: null, nodes: null });
-  const expected = configurationReaders.map(({ reads }) => reads).join("; or ");
+  readConfiguration(texts, { product: null, cluster: null, nodes: null });
   throw new UserError(
-    `${path}: cannot tell what this configures; expected ${expected}; or, of CockroachDB, ${cockroachInputs}`,
+    `${path}: cannot tell what this configures; expected ${memberlistInputs}; or, of CockroachDB, ${cockroachInputs}`,
   );
 }
 

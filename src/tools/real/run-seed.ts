@@ -1,18 +1,16 @@
 import { mean } from "../../kernel/sum.ts";
 import { driverOf } from "../../runner/drivers.ts";
-import { statusesOf } from "../../runner/output/simulate-writing.ts";
+import { statusesOf } from "../../runner/output/status-archive.ts";
 import { observed } from "../../runner/simulate.ts";
 import type { OnProgress, SimulationJob, SimulationResult } from "../../runner/threads/simulator.ts";
 import { scenarioOfSeed } from "../../scenario/overlay/of-seed.ts";
-import { type GrpcThreads, startGrpcThreads } from "./grpc-threads.ts";
+import { type GrpcThreads, inlineGrpcThreads, startGrpcThreads } from "./grpc-threads.ts";
 import { runReal } from "./run-real.ts";
 
-/** Runs one seed in real time, with the probes of a simulation. `threads` end with it. */
-export async function runSeedForReal(
-  job: SimulationJob,
-  onProgress: OnProgress,
-  threads: GrpcThreads = startGrpcThreads(),
-): Promise<SimulationResult> {
+/** Runs one seed in real time, with the probes of a simulation. */
+export async function runSeedForReal(job: SimulationJob, onProgress: OnProgress): Promise<SimulationResult> {
+  // Worker threads may be unable to load the sources.
+  const threads = import.meta.url.endsWith(".ts") ? inlineGrpcThreads() : startGrpcThreads();
   try {
     await warmUp(job, threads);
     const { options, result } = observed(driverOf(scenarioOfSeed(job.scenario, job.seed)), job, onProgress, {

@@ -1,10 +1,11 @@
 import type { Command } from "../../cli/command.ts";
-import { executorOptions, readExecutor } from "../../cli/executor.ts";
+import type { TuningCheck } from "../../cli/commands/validate.ts";
 import { readCount, readSeeds } from "../../cli/option-values.ts";
 import { chartOptions, pageOptions, readCharts, readPageChoice } from "../../cli/report-options.ts";
 import { announceDefaults, setOption, yesOption } from "../../cli/scenario-arguments.ts";
 import { defaultScenarioFile } from "../../scenario/default-scenario.ts";
 import { metricNamesOfList } from "../../scenario/metrics/named.ts";
+import { executorOptions, readExecutor } from "../queue/options.ts";
 
 /** `tune`: searches for the best settings that meet a scenario's expectations. */
 export const tune: Command = {
@@ -83,3 +84,5 @@ export const tune: Command = {
     };
   },
 };
+
+export const tuningCheck: TuningCheck = async () => (await import("./plan/plan.ts")).checkTuning;

@@ -20,9 +20,9 @@ import type { Simulator } from "../../runner/threads/simulator.ts";
 import { isCockroach, isProgram, protocolModuleOf } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { mapApplication } from "../../scenario/workload/settings.ts";
-import type { EventsQuestion } from "../explain/answer.ts";
 import { type EventMarks, firstDifferentSpan } from "./event-marks.ts";
 import { parseEvents, type RecordedEvents, readEvents, serializeEvents } from "./events-file.ts";
+import type { EventsQuestion } from "./marked-run.ts";
 
 export interface VerifyRequest {
   readonly file: string;
@@ -72,8 +72,9 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
     name,
     async run() {
       const shown = progress.begin(scenario, seed);
+      const question: EventsQuestion = { about: "events", ...ways };
       try {
-        return await simulator.explain({ scenario, seed, question: { about: "events", ...ways } }, shown.onProgress);
+        return await simulator.ask({ scenario, seed, question }, shown.onProgress);
       } finally {
         shown.end();
       }
@@ -160,11 +161,9 @@ async function checkApplication(
         ? "policy"
         : "application";
   if (strict === scenario) return true;
+  const question: EventsQuestion = { about: "events", wire: "counted", isMeasured: false };
   try {
-    await simulator.explain(
-      { scenario: strict, seed, question: { about: "events", wire: "counted", isMeasured: false } },
-      () => {},
-    );
+    await simulator.ask({ scenario: strict, seed, question }, () => {});
     const finding =
       code === "program" ? "sends the same bytes in two runs" : "reads no real clock and no unseeded random numbers";
     io.out(`  ${code}: ${finding}\n`);

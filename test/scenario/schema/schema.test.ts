@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import { parse as parseYaml } from "yaml";
 import { unlimitedWords } from "../../../src/scenario/notation.ts";
 import { type Outline, scenarioOutline } from "../../../src/scenario/outline.ts";
+import { eventSchema } from "../../../src/tools/exports/formats/event-schema.ts";
 import { gossipsim, repository, tiny } from "../../cli/support.ts";
 import { base, parse, refusal } from "../support.ts";
 import { exampleFiles, examples } from "./examples.ts";
@@ -31,6 +32,12 @@ describe("up to date (`npm run schema` writes them)", () => {
   test("the JSON Schema", async () => {
     await expect(`${JSON.stringify(jsonSchema(), null, 2)}\n`).toMatchFileSnapshot(
       "../../../schema/scenario.schema.json",
+    );
+  });
+
+  test("the JSON Schema of exported events", async () => {
+    await expect(`${JSON.stringify(eventSchema.toJSONSchema(), null, 2)}\n`).toMatchFileSnapshot(
+      "../../../schema/events.schema.json",
     );
   });
 

@@ -33,9 +33,9 @@ describe("explore", () => {
       const inner = createInlineSimulator();
       return {
         ...inner,
-        explain: (job, onProgress) => {
+        ask: (job, onProgress) => {
           if (job.question.about === "trial") runs++;
-          return inner.explain(job, onProgress);
+          return inner.ask(job, onProgress);
         },
       };
     };

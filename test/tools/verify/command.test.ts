@@ -31,9 +31,9 @@ function tampering(tamper: () => () => void) {
     };
     return {
       ...inner,
-      explain: (job, onProgress) => {
+      ask: (job, onProgress) => {
         const { question } = job;
-        return inTurn(question.about === "events" && question.wire === "encoded", () => inner.explain(job, onProgress));
+        return inTurn(question.about === "events" && question.wire === "encoded", () => inner.ask(job, onProgress));
       },
       replay: (job) => inTurn(job.wire === "encoded", () => inner.replay(job)),
     };

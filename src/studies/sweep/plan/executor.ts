@@ -6,8 +6,6 @@ import type { Io } from "../../../runner/terminal/io.ts";
 import type { Simulator } from "../../../runner/threads/simulator.ts";
 import { withSimulator } from "../../../runner/threads/with-simulator.ts";
 import type { Study } from "../../../scenario/sweep/study.ts";
-import type { QueueAddress } from "../../../tools/queue/queue-address.ts";
-import type { Signer } from "../../../tools/queue/signature.ts";
 import { estimateRuns, type SweepEstimate } from "./estimate.ts";
 
 /** Executes the runs of a sweep, and estimates how long they take. */
@@ -22,7 +20,12 @@ export interface Executor {
 /** The threads of this machine, `jobs` runs at a time (null: one per core), or the workers of a queue. */
 export type ExecutorChoice =
   | { readonly kind: "threads"; readonly jobs: number | null }
-  | { readonly kind: "queue"; readonly address: QueueAddress; readonly signer: Signer };
+  | {
+      readonly kind: "queue";
+      /** Its address without the password. */
+      readonly shown: string;
+      readonly connect: (study: string, warn: (text: string) => void) => Promise<SweepRunner>;
+    };
 
 interface Work {
   /** Whose points `estimate` tries, with this seed. */
@@ -43,13 +46,12 @@ export async function withExecutor<Result>(
   action: (executor: Executor) => Promise<Result>,
 ): Promise<Result> {
   if (choice.kind === "queue") {
-    const { queueRunner } = await import("../../../tools/queue/queue-runner.ts");
     const warn = (text: string): void => {
       if (!quiet) io.err(`gossipsim: ${text}\n`);
     };
-    const runner = await queueRunner(choice.address, { study: study.scenario.name, signer: choice.signer, warn });
+    const runner = await choice.connect(study.scenario.name, warn);
     try {
-      return await action({ runner, where: `by the workers at ${choice.address.shown}`, estimate: async () => null });
+      return await action({ runner, where: `by the workers at ${choice.shown}`, estimate: async () => null });
     } finally {
       await runner.close();
     }

@@ -1,13 +1,6 @@
+import type { Selection } from "../../../runner/threads/simulator.ts";
 import { wildcard } from "../../../scenario/wildcard.ts";
 import type { Exporter } from "./export.ts";
-
-/** What an export is about. */
-export interface Selection {
-  /** Only what happens at these nodes; null: at all of them. */
-  readonly nodes: readonly number[] | null;
-  /** Only infos whose keys fit one of these patterns, and the messages that carry such; none: all. */
-  readonly keys: readonly string[];
-}
 
 /** Passes on only the selected events. Faults and the end of the run are always passed on. */
 export function narrowed(exporter: Exporter, { nodes, keys }: Selection): Exporter {

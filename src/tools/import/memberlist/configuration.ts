@@ -103,28 +103,3 @@ export class ConfigurationError extends Error {
     this.details = details;
   }
 }
-
-export interface ConfigurationReader {
-  /** Describes what the reader accepts, for messages. */
-  readonly reads: string;
-  /** A quick look at a text, which may be of any kind and size. */
-  recognises(text: string): boolean;
-  /** Later files override earlier ones. Rejects with `ConfigurationError`. */
-  read(files: readonly ConfigurationText[], options: ReadOptions): Promise<ReadConfiguration>;
-  /** The other way, for what `tune` has found. */
-  write?(settings: ConfigurationToWrite): WrittenConfiguration;
-}
-
-export interface ConfigurationToWrite {
-  readonly preset: string;
-  /** All of them, in base units. */
-  readonly options: Readonly<Record<string, unknown>>;
-  /** Options to write even where they are the preset's. */
-  readonly chosen: readonly string[];
-}
-
-/** Lines for the configuration of a real program. */
-export interface WrittenConfiguration {
-  readonly program: string;
-  readonly lines: readonly string[];
-}

@@ -1,10 +1,10 @@
+import type { WrittenConfiguration } from "../../../protocols/tunable.ts";
 import { loadProtocol } from "../../../runner/code/user-code.ts";
 import { readOptions } from "../../../scenario/protocol/read-options.ts";
 import { shippedIn } from "../../../scenario/protocol/registry.ts";
 import { isCockroach, protocolModuleOf, writtenOptionsOf } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { ScenarioError } from "../../../scenario/scenario-error.ts";
-import type { WrittenConfiguration } from "../../import/memberlist/configuration.ts";
 import type { TunableOptions } from "./space.ts";
 
 /**
@@ -36,7 +36,7 @@ export function tunableOptionsOf(scenario: Scenario, metrics: readonly string[])
 export function configurationFor(scenario: Scenario, varied: readonly string[]): WrittenConfiguration | null {
   const options = optionsOf(scenario);
   const chosen = Object.keys(options).filter((name) => varied.includes(`protocol.${name}`));
-  const write = shippedIn(scenario)?.configuration?.write;
+  const write = shippedIn(scenario)?.configuration;
   return write === undefined || chosen.length === 0
     ? null
     : write({ preset: scenario.protocol.preset, options, chosen });

@@ -1,6 +1,6 @@
+import type { WrittenConfiguration } from "../../../protocols/tunable.ts";
 import type { Scorecard } from "../../../report/scorecard/scorecard.ts";
 import type { MetricUnit } from "../../../scenario/metrics/metric.ts";
-import type { WrittenConfiguration } from "../../import/memberlist/configuration.ts";
 
 /** What `tune` has found, as `tuning.json` holds it. Values are in base units. */
 export interface TuningResult {

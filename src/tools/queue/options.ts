@@ -1,9 +1,9 @@
-import { UserError } from "../kernel/user-error.ts";
-import type { Io } from "../runner/terminal/io.ts";
-import type { ExecutorChoice } from "../studies/sweep/plan/executor.ts";
-import { queueVariable, readQueueAddress } from "../tools/queue/queue-address.ts";
-import type { Arguments, Command } from "./command.ts";
-import { readJobs } from "./option-values.ts";
+import type { Arguments, Command } from "../../cli/command.ts";
+import { readJobs } from "../../cli/option-values.ts";
+import { UserError } from "../../kernel/user-error.ts";
+import type { Io } from "../../runner/terminal/io.ts";
+import type { ExecutorChoice } from "../../studies/sweep/plan/executor.ts";
+import { queueVariable, readQueueAddress } from "./queue-address.ts";
 
 /** The options that say where runs are done. */
 export const executorOptions = {
@@ -31,7 +31,13 @@ export function readExecutor(command: string, given: Arguments): (io: Io) => Pro
     if (address === null) {
       throw new UserError(`${command}: expected --queue redis://host:6379, or the same in ${queueVariable}`);
     }
-    const { readSigner } = await import("../tools/queue/signature.ts");
-    return { kind: "queue", address, signer: readSigner(env) };
+    const { readSigner } = await import("./signature.ts");
+    const signer = readSigner(env);
+    const { queueRunner } = await import("./queue-runner.ts");
+    return {
+      kind: "queue",
+      shown: address.shown,
+      connect: (study, warn) => queueRunner(address, { study, signer, warn }),
+    };
   };
 }

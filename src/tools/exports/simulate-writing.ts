@@ -1,10 +1,10 @@
 import type { Resumable } from "../../kernel/resumable.ts";
+import { driverOf } from "../../runner/drivers.ts";
+import { statusesOf } from "../../runner/output/status-archive.ts";
+import { resumableSeed } from "../../runner/simulate.ts";
+import type { OnProgress, SimulationJob, SimulationResult } from "../../runner/threads/simulator.ts";
 import { scenarioOfSeed } from "../../scenario/overlay/of-seed.ts";
-import { exporting } from "../../tools/exports/export-files.ts";
-import { driverOf } from "../drivers.ts";
-import { resumableSeed } from "../simulate.ts";
-import type { OnProgress, SimulationJob, SimulationResult } from "../threads/simulator.ts";
-import { StatusArchive } from "./status-archive.ts";
+import { exporting } from "./export-files.ts";
 
 /** Simulates one seed and writes the files that the job asks for. */
 export function simulateWriting(job: SimulationJob, onProgress: OnProgress): Resumable<SimulationResult> {
@@ -13,9 +13,4 @@ export function simulateWriting(job: SimulationJob, onProgress: OnProgress): Res
   return exporting(job.exports ?? [], driver, (exporters) =>
     resumableSeed(job, onProgress, { exporters, statuses }, driver),
   );
-}
-
-/** Collects what nodes know, if the job asks for it. */
-export function statusesOf({ statusInterval }: SimulationJob): StatusArchive | null {
-  return statusInterval === undefined ? null : new StatusArchive(statusInterval);
 }
