@@ -101,14 +101,14 @@ export const scenarioSchema = mapping({
   workload: listOf(workloadSchema, "a list of what is published")
     .exactOptional()
     .describe(
-      "The updates that nodes publish; by default, the release's background traffic (`use`). `[]` does not silence the cluster. CockroachDB still publishes descriptors, the sentinel, the cluster id and, from 2.1 to 22.2, `gossip-clients` keys; the library publishes descriptors, the sentinel and membership records. memberlist keeps probing and exchanging state.",
+      "The updates that nodes publish; by default, the release's background traffic (`use`). `[]` leaves the protocol's own traffic.\n\nCockroachDB still publishes descriptors, the sentinel, the cluster id and, from 2.1 to 22.2, `gossip-clients` keys; the library publishes descriptors, the sentinel and membership records. memberlist keeps probing and exchanging state.",
     ),
   faults: listOf(faultSchema, "a list of faults").prefault([]).describe("What goes wrong, and when."),
   measure: mapping({
     settle: positiveDuration()
       .prefault(defaults.settle)
       .describe(
-        "The quiet time that `settled.time` waits for. Copies sent this long after all nodes had an update count as background, so it also scales the bytes per update of a protocol that resends its state.",
+        "The quiet time that `settled.time` waits for. Copies sent this long after all nodes had an update count as background.\n\nIt therefore also scales the bytes per update of a protocol that resends its state.",
       ),
     bin: positiveDurationOr("auto")
       .prefault(defaults.bin)

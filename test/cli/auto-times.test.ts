@@ -1,4 +1,4 @@
-// Runs that are compared share their `auto` values, unless the user varies them (docs/compatibility.md).
+// Runs that are compared share their `auto` values, unless the user varies them (docs/guide.md).
 
 import { describe, expect, test } from "vitest";
 import { planChecks } from "../../src/cli/commands/check/plan.ts";

@@ -27,9 +27,11 @@ export function twoLevel<Table extends ShapeTable>(table: Table) {
     fields({ count, shape }) {
       const level = shape<WrittenShape<Table, unknown> | typeof defaults.overlayLevel>(table);
       return {
-        within: level.prefault(defaults.overlayLevel).describe("The `two-level` shape within each site."),
-        between: level.prefault(defaults.overlayLevel).describe("The `two-level` shape between sites."),
-        gateways: count().prefault(defaults.gateways).describe("Nodes per site that connect to other sites."),
+        within: level.prefault(defaults.overlayLevel).describe("The `two-level` shape within each site or region."),
+        between: level
+          .prefault(defaults.overlayLevel)
+          .describe("The `two-level` shape between the gateways of sites or regions."),
+        gateways: count().prefault(defaults.gateways).describe("Gateways per site or region."),
       };
     },
     isRandom: true,

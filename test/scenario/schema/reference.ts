@@ -31,7 +31,7 @@ const head = `# Scenario reference
 
 <!-- \`npm run schema\` writes this page from the schema. -->
 
-A scenario needs only three fields. The tables give the defaults of version 2; [a few differ](compatibility.md#versions) in files without it.
+A scenario needs only three fields. The tables give the defaults of version 2; [a few differ](compatibility.md#versions) in version 1.
 
 \`\`\`yaml
 version: 2
@@ -45,7 +45,7 @@ ${table("ll", ["short form", "long form"], shortForms.map(shortFormRow))}
 
 \`npx gossipsim validate FILE --print\` shows a scenario with every default filled in.
 
-This page leaves some subjects to the [JSON Schema](../schema/scenario.schema.json): calibration, how files are guessed, the details of \`use\`, and rarely used options. It only names their fields, below each table. The schema also has corner cases, and the reason for each default. \`npx gossipsim schema\` prints it. Your editor shows it as you type if it has a YAML language server, and the file begins with \`# yaml-language-server: $schema=…\`, as those from \`init\` do.
+The [JSON Schema](../schema/scenario.schema.json), which \`npx gossipsim schema\` prints, adds corner cases, the reason for each default, and the rarely used fields that are only named below. An editor with a YAML language server shows it as you type, in files that begin like those from \`init\`.
 
 | type | written as |
 | --- | --- |
