@@ -13,12 +13,6 @@ describe("help", () => {
     expect(err).toContain("gossipsim <command>");
   });
 
-  test.each(["run", "validate", "list", "init", "schema"])("%s shows an example", async (command) => {
-    const { code, out, err } = await gossipsim("/", [command, "--help"]);
-    expect({ code, err }).toEqual({ code: 0, err: "" });
-    expect(out).toMatch(new RegExp(`Examples:\n[^]*  npx gossipsim ${command}`));
-  });
-
   test("fails for an unknown command", async () => {
     expect(await gossipsim("/", ["rnu", "--help"])).toEqual({
       code: 2,

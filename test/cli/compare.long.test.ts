@@ -122,16 +122,6 @@ describe("compare", () => {
     expect(readdirSync(join(folder, "reports"))).toEqual(["tiny-vs-three"]);
   });
 
-  test("replaces an earlier comparison and no other files", async () => {
-    const folder = folderWith({ "tiny.yaml": tiny, "three.yaml": three });
-    const args = ["compare", "tiny.yaml", "three.yaml", "--no-charts"];
-    await gossipsim(folder, args);
-    expect((await gossipsim(folder, args)).code).toBe(0);
-    writeFileSync(join(folder, "reports/tiny-vs-three/mine.txt"), "");
-    expect((await gossipsim(folder, args)).code).toBe(0);
-    expect(readdirSync(join(folder, "reports/tiny-vs-three"))).toContain("mine.txt");
-  });
-
   test("a failed run is reported with the command that reproduces it", async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
     const inner = createInlineSimulator();

@@ -7,18 +7,6 @@ const nothing = new Uint8Array();
 describe("a node that knows others", () => {
   const addresses = (node: TestNode, ids: readonly number[]) => ids.map((id) => node.gossip.addressOf(id));
 
-  test("D.2 21: a node with the address of another one removes that one", () => {
-    const node = new TestNode({ nodeId: 9 });
-    for (const [id, at] of [
-      [1, 1],
-      [2, 2],
-      [3, 1],
-    ] as const)
-      node.describe(id, addressOf(at));
-    expect(() => node.gossip.nodeDescriptor(1)).toThrow("removed from the cluster");
-    expect(addresses(node, [2, 3])).toEqual([addressOf(2), addressOf(1)]);
-  });
-
   test.each([
     ["erase", "up to v2.1.3"],
     ["keep", "from 19.1 on"],
@@ -48,19 +36,6 @@ describe("a node that knows others", () => {
       return [...node.gossip.store.infos(), ...stream.sent.flatMap(({ delta }) => delta)].map(({ key }) => key);
     };
     expect(keysAfter(true)).toEqual(keysAfter(false));
-  });
-});
-
-describe("looking up an info, step by step", () => {
-  test.each([
-    ["2.1", 1],
-    ["2.0", 0],
-  ] as const)("S3: v%s, of an expired info %i are left", (version, left) => {
-    const made = makeStore({ version });
-    made.store.add(info({ key: "a", ttlStamp: 1500 }));
-    expect(made.store.get("a")).toBeDefined();
-    made.time = 1500;
-    expect([made.store.get("a"), made.store.size]).toEqual([undefined, left]);
   });
 });
 

@@ -97,12 +97,6 @@ describe("the server's responses", () => {
     expect(kinds(node.accept(requestFrom(2)))).toEqual(["response-first", "response-ack"]);
   });
 
-  test("V3: only v2.1 sends an empty first response", () => {
-    expect(kinds(new TestNode().accept(requestFrom(2)))).toEqual(["response-first", "response-ack"]);
-    const old = new TestNode({ options: { ...quiet, emptyFirstReply: false } });
-    expect(kinds(old.accept(requestFrom(2)))).toEqual(["response-ack"]);
-  });
-
   test("V4.4, L7: each Request is acknowledged once, and its infos are not sent back", () => {
     const node = new TestNode();
     const stream = node.accept(requestFrom(2));
@@ -130,21 +124,6 @@ describe("the server's responses", () => {
     node.gossip.addInfo("a", zero, 0);
     node.environment.settle();
     for (const stream of streams) expect(deltas(stream)).toEqual([["a", "b"]]);
-  });
-
-  test("V6: with `replace`, each wake-up resends everything since the client's last Request; with `ratchet` it is sent once", () => {
-    const sent = (resend: "ratchet" | "replace") => {
-      const node = new TestNode({ options: { ...quiet, resend } });
-      const stream = node.accept(requestFrom(2));
-      stream.sent.length = 0;
-      for (const key of ["a", "b", "c"]) {
-        node.gossip.addInfo(key, zero, 0);
-        node.environment.settle();
-      }
-      return deltas(stream);
-    };
-    expect(sent("ratchet")).toEqual([["a"], ["b"], ["c"]]);
-    expect(sent("replace")).toEqual([["a"], ["a", "b"], ["a", "b", "c"]]);
   });
 
   test("S7: the first delta carries all node infos even if the peer has them; the next one does not", () => {
@@ -489,18 +468,6 @@ describe("the end of a connection", () => {
     expect(reasons(node).filter((reason) => reason === "breaker open")).toHaveLength(3);
   });
 
-  test.each([
-    ["2.1", 1],
-    ["2.0", 2],
-  ] as const)("Q1: v%s, with a sentinel, orphaned, and without an address from gossip: %i dials", (version, count) => {
-    const { node, stream } = connectedNode({ options: { ...quiet, stallsAlone: version === "2.0" } });
-    node.gossip.addInfo("sentinel", zero, 3600 * second);
-    node.environment.advance(10 * second);
-    hangUp(node, stream);
-    node.environment.advance(10 * second);
-    expect(dials(node)).toHaveLength(count);
-  });
-
   test("T1, Q1: without the sentinel, a connected node dials one address a second, including connected ones (T3)", () => {
     const { node } = connectedNode();
     node.lastDialled.handler.received(responseFrom(2, [nodeInfo(2), nodeInfo(3), nodeInfo(4)]));
@@ -554,7 +521,7 @@ describe("the end of a connection", () => {
 });
 
 describe("tighten", () => {
-  test("M3: dials a node more than maxHops away, but not twice", () => {
+  test("L2, M3: dials a node more than maxHops away, but not twice", () => {
     const { node, stream } = connectedNode();
     stream.handler.received(responseFrom(2, [nodeInfo(3, 4), nodeInfo(7, 5)]));
     node.environment.settle();
@@ -678,37 +645,6 @@ describe("timers", () => {
     node.environment.advance(10 * second);
     hangUp(node, stream);
     expect(clients(node)).toBeUndefined();
-  });
-
-  test.each([
-    ["2.1", [0, 0.5, 1]],
-    ["2.0", [0, 0, 0]],
-  ] as const)("M1: v%s draws the jitter of the stall timer by %j", (version, draws) => {
-    const node = new TestNode({
-      options: { ...quiet, redrawsIntervals: version === "2.1", cullInterval: Number.POSITIVE_INFINITY },
-    });
-    // With a peer, each check looks for the sentinel: that shows when the timer fired.
-    node.accept(requestFrom(2));
-    node.environment.uniformNumber = 0;
-    node.gossip.start([]);
-    node.environment.settle();
-    const checks: number[] = [];
-    const { store } = node.gossip;
-    const get = store.get.bind(store);
-    store.get = (key: string) => {
-      if (key === "sentinel") checks.push(node.environment.time);
-      return get(key);
-    };
-    const intervals: number[] = [];
-    let last = node.environment.time;
-    for (const draw of [0.5, 1, 0]) {
-      node.environment.uniformNumber = draw;
-      checks.length = 0;
-      while (checks.length === 0 && node.environment.time < last + 5 * second) node.environment.advance(second / 100);
-      intervals.push(Math.round((checks[0]! - last) / (second / 100)));
-      last = checks[0]!;
-    }
-    expect(intervals).toEqual(draws.map((draw) => 150 + 100 * draw));
   });
 });
 

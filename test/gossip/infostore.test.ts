@@ -110,7 +110,7 @@ describe("S3: look-up", () => {
   test.each([
     ["2.1", 1],
     ["2.0", 0],
-  ] as const)("D.1 4: what has expired is not found; v%s leaves %i behind", (version, left) => {
+  ] as const)("D.1 4, S3: what has expired is not found; v%s leaves %i behind", (version, left) => {
     const made = makeStore({ version });
     made.store.add(made.store.newInfo("a", nothing, 5));
     made.time += 5;

@@ -15,7 +15,7 @@ const firstRequest = (nodeId: number) =>
 const response = (nodeId: number) => makeResponse({ kind: "response-first", nodeId });
 
 describe("B.13: the counters of a node", () => {
-  test("a server's streams count for the node and the server, a client's for the client and the server", () => {
+  test("D.3 28: a server's streams count for the node and the server, a client's for the client and the server", () => {
     const node = new TestNode({ nodeId: 1, options: quiet });
     node.gossip.start([addressOf(2)]);
     node.environment.settle();

@@ -139,11 +139,4 @@ describe("a client", () => {
     node.environment.settle();
     expect(deltas(stream)).toEqual([[], ["a"]]);
   });
-
-  test("L2: a delta triggers a search for nodes that are too far away", () => {
-    const { node, stream } = connectedNode();
-    stream.handler.received(responseFrom(2, [nodeInfo(7, 5)]));
-    node.environment.settle();
-    expect(dials(node)).toEqual([addressOf(2), addressOf(7)]);
-  });
 });

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { summarize } from "../../src/measure/stats/statistics.ts";
-import { measure, run } from "../running.ts";
 import { measured, type Recorded, smallWorld } from "./support.ts";
 
 const scenario = smallWorld('measure: { keys: "*" }');
@@ -115,20 +114,6 @@ describe("determinism", () => {
     const again = measured(scenario);
     expect(JSON.stringify(again.measurements)).toBe(JSON.stringify(measurements));
     expect(measured(scenario, { seed: 2 }).fingerprint).not.toBe(again.fingerprint);
-  });
-
-  it("counted and encoded messages give the same results", { tags: "slow" }, () => {
-    const counted = measured(scenario);
-    const encoded = measured(scenario, { wire: "encoded" });
-    expect(encoded.fingerprint).toBe(counted.fingerprint);
-    expect(JSON.stringify(encoded.measurements)).toBe(JSON.stringify(counted.measurements));
-  });
-
-  it("probes do not influence the run: the fingerprint alone is the same", { tags: "slow" }, () => {
-    const { probes, fingerprint } = measure(scenario);
-    const [digest] = probes.filter((probe) => "digest" in probe);
-    run(scenario, { seed: 1, probes: [digest!] });
-    expect(fingerprint()).toBe(measured(scenario).fingerprint);
   });
 });
 

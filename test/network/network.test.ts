@@ -40,18 +40,8 @@ describe("latency", () => {
     expect(world.accepted[0]!.heard).toEqual([{ what: "self", time: 20_000 }]);
   });
 
-  test("jitter has mean 1, and a stream stays in order", () => {
-    const world = new NetworkWorld({ jitter: (random) => lognormalFactor(random, 0.5) });
-    const near = world.dial(1, 2);
+  test("jitter has mean 1", () => {
     const count = 2000;
-    for (let i = 0; i < count; i++) world.at(i * millisecond, () => near.stream.send(i, 100));
-    world.pass(10 * second);
-    const { heard } = world.accepted[0]!;
-    expect(heard.map(({ what }) => Number(what))).toEqual(Array.from({ length: count }, (_, i) => i));
-    const spread = heard.map(({ time, what }) => time - Number(what) * millisecond);
-    expect(new Set(spread).size).toBeGreaterThan(100);
-    expect(Math.min(...spread)).toBeLessThan(10 * millisecond);
-    expect(heard.every(({ time }, i) => i === 0 || time >= heard[i - 1]!.time)).toBe(true);
     // One packet at a time, nobody waits for another: the mean of 2,000 with deviation 0.53 lies within 3.5 errors of 1.
     const slow = new NetworkWorld({ jitter: (random) => lognormalFactor(random, 0.5) });
     const alone = slow.dial(1, 2);

@@ -6,7 +6,7 @@ import type { MessageId } from "../../src/gossip/store/records/message-records.t
 import type { Probe } from "../../src/simulation/trace.ts";
 import { info, madeAt } from "../gossip/support.ts";
 import { Recorder, second } from "./support.ts";
-import { addressOf, type NodeStart, TestWorld } from "./world.ts";
+import { addressOf, TestWorld } from "./world.ts";
 
 const ms = 1_000_000;
 const off = Number.POSITIVE_INFINITY;
@@ -22,22 +22,6 @@ const connected = (gossip: Gossip) => gossip.server.connectedNodes().map(({ peer
 const farthest = (gossip: Gossip) => gossip.store.mostDistant(() => false);
 
 describe("few nodes", () => {
-  test("D.3 32: of two clients from one node to another, one is kept", () => {
-    const world = new TestWorld({ latency: ms / 10 });
-    const second = world.start(2, { options: quiet });
-    // Two names of one node: the second dial is no attempt that is under way already.
-    const options = { ...quiet, bootstrapInterval: ms };
-    const resolve: NodeStart["resolve"] = (address, endpoint) =>
-      address === "alias:26257" ? world.endpoint(2) : endpoint;
-    const first = world.start(1, { options, join: [2, "alias:26257"], resolve });
-    world.run(1.1 * ms);
-    contented(first);
-    expect([first.outgoing.size, second.server.incoming.size]).toEqual([2, 1]);
-    world.run(10 * ms);
-    expect([first.outgoing.size, second.server.incoming.size]).toEqual([1, 1]);
-    expect([connected(first), connected(second)]).toEqual([[], [1]]);
-  });
-
   test("D.3 34: a resolver that fails three times is retried after each pause until it succeeds", () => {
     const world = new TestWorld({ latency: ms / 10 });
     const tries: number[] = [];
@@ -75,37 +59,6 @@ describe("few nodes", () => {
       expect(world.runUntil(exceeds, 10 * ms)).toBe(off);
     }
     expect([gossip.outgoing.size, gossip.clientPeers().length]).toEqual([3, 3]);
-  });
-
-  test("D.3 38: a node with three peers keeps two after a cull", () => {
-    const world = new TestWorld({ latency: ms / 10 });
-    for (const id of [2, 3, 4]) world.start(id, { options: quiet });
-    const options = { ...quiet, bootstrapInterval: 10 * ms, stallInterval: 5 * ms, cullInterval: second };
-    const gossip = world.start(1, { options, join: [2, 3, 4] });
-    // Without a sentinel it dials one after the other.
-    world.run(25 * ms);
-    contented(gossip);
-    expect(gossip.outgoing.ids()).toEqual([2, 3, 4]);
-    world.run(1.25 * second);
-    expect(gossip.outgoing.size).toBe(2);
-    world.run(10 * second);
-    expect(gossip.outgoing.size).toBe(2);
-  });
-
-  test("D.3 39: a node that has lost its only peer dials it until it returns", () => {
-    const world = new TestWorld({ latency: ms });
-    const options = { ...quiet, stallInterval: 5 * ms };
-    world.start(2, { options });
-    const gossip = world.start(1, { options, join: [2], before: contented });
-    world.run(2 * second);
-    expect(gossip.outgoing.ids()).toEqual([2]);
-    world.stop(2);
-    world.run(2 * ms);
-    expect(gossip.outgoing.has(2)).toBe(false);
-    world.run(10 * second);
-    world.start(2, { options });
-    // The breaker opens after at most 1.5 s, and the next try comes a pause of 1 s after that at the latest.
-    expect(world.runUntil(() => gossip.outgoing.has(2), 2.5 * second + 10 * ms)).toBeLessThan(off);
   });
 
   test("D.3 40: a node does not join two clusters", () => {

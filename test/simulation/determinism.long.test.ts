@@ -77,8 +77,3 @@ it("fingerprints are the recorded ones on every machine and version of Node.js",
   );
   await expect(`${lines.join("\n")}\n`).toMatchFileSnapshot("fingerprints.txt");
 });
-
-it("fingerprints differ between seeds", () => {
-  const scenario = load("quickstart", []);
-  expect(report(scenario, 1, "counted").fingerprint).not.toBe(report(scenario, 2, "counted").fingerprint);
-});

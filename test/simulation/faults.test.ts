@@ -179,7 +179,7 @@ describe("crashes and stops", () => {
     expect(left[0]).toEqual({ time: 5 * second, node: 1, event: { type: "left", peerId: 2 } });
   });
 
-  test("a stop closes streams gracefully, and a crash resets them", () => {
+  test("B.14, L6: a stop closes streams gracefully, and a crash resets them", () => {
     const reasons = (kind: string) => {
       const log = logOf({
         nodes: 2,

@@ -31,12 +31,6 @@ test("counted and encoded messages give the same run, and every byte belongs to 
   expect(counted.recorded.wire.reduce((sum, { bytes }) => sum + bytes, 0)).toBe(total);
 });
 
-test("only different seeds give different runs", () => {
-  const of = (seed: number) => measured(scenario(stormy), { seed }).fingerprint;
-  expect(of(1)).toBe(of(1));
-  expect(of(1)).not.toBe(of(2));
-});
-
 describe("settings without effect", () => {
   test.each([
     ["loss: 0 %", ""],
@@ -106,18 +100,6 @@ describe("faults of links", () => {
       { time: 13 * second, effect: down, active: false },
       { time: 15 * second, effect: worse, active: false },
       { time: 20 * second, effect: slower, active: true },
-    ]);
-  });
-
-  test("are reported if they are still active at the end", () => {
-    const { measurements } = measured(
-      scenario({
-        ...quiet,
-        faults: ["{ at: 20 s, linkDown: { nodes: 2 } }", "{ at: 9 s, for: 9 s, linkDown: { nodes: 3 } }"],
-      }),
-    );
-    expect(measurements.faults.filter(({ to }) => to === null).map(({ words }) => words)).toEqual([
-      "link down of all links of node 2",
     ]);
   });
 

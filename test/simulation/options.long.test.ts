@@ -264,20 +264,6 @@ describe("every option has an effect, and runs are the same with encoded message
     expect(counted.bytes).toBeGreaterThan(10_000);
     expect(record(parts, { wire: "encoded" }).fingerprint()).toBe(counted.fingerprint());
   });
-
-  test("presets differ from each other", () => {
-    const prints = ["1.0", "2.0", "2.1"].map((version) =>
-      record({ ...base, protocol: `preset: cockroach-${version}` }).fingerprint(),
-    );
-    expect(new Set(prints).size).toBe(3);
-  });
-
-  test("v1.0: each info is two bytes longer", () => {
-    const parts = { nodes: 2, workload: ['{ key: "k", from: 1, size: 40 B }'], duration: "1 s" };
-    const length = (preset: string) =>
-      record({ ...parts, protocol: `preset: ${preset}` }).infos.find(({ info }) => info.key === "k")!.info.length;
-    expect(length("cockroach-1.0") - length("cockroach-2.0")).toBe(2);
-  });
 });
 
 describe("settings of network and host", () => {

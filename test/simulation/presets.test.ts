@@ -124,12 +124,12 @@ const rows: readonly Row[] = [
     ],
   },
   {
-    topic: "server's first reply when there is nothing to send",
+    topic: "V3, server's first reply when there is nothing to send",
     shown: (version) => kinds(nodeOf(version).accept(requestFrom(2))),
     expected: [["response-ack"], ["response-ack"], ["response-first", "response-ack"]],
   },
   {
-    topic: "remote stamps: what a client that stays silent is sent of two infos that come one after the other",
+    topic: "V6, remote stamps: what a client that stays silent is sent of two infos that come one after the other",
     shown(version) {
       const node = nodeOf(version);
       const stream = node.accept(requestFrom(2));
@@ -232,7 +232,7 @@ const rows: readonly Row[] = [
   },
   {
     topic:
-      "stalled when single: a node with a sentinel that has lost its peer and knows no other address from gossip dials again",
+      "Q1, stalled when single: a node with a sentinel that has lost its peer and knows no other address from gossip dials again",
     shown(version) {
       const { node, stream } = connected(version);
       node.gossip.addInfo("sentinel", zero, 0);
@@ -245,7 +245,7 @@ const rows: readonly Row[] = [
     expected: [true, true, false],
   },
   {
-    topic: "jitter: seconds between stall timers of 10 s, drawn 0, 0.5, 1",
+    topic: "M1, jitter: seconds between stall timers of 10 s, drawn 0, 0.5, 1",
     shown(version) {
       const options = { ...protocolOf(version), stallInterval: 10 * second, cullInterval: Number.POSITIVE_INFINITY };
       const node = new TestNode({ options });

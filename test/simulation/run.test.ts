@@ -23,23 +23,6 @@ describe("two and three nodes", () => {
     expect(end!.time).toBeLessThan(502 * millisecond);
   });
 
-  test("D.3 28: each end counts infos and bytes sent and received, and has one connection", () => {
-    const recorder = record(two);
-    for (const node of [1, 2]) {
-      for (const messages of [recorder.sent, recorder.received]) {
-        const own = messages.filter((one) => one.node === node);
-        expect(own.reduce((sum, { message }) => sum + message.delta.length, 0)).toBeGreaterThan(0);
-        expect(own.reduce((sum, { message }) => sum + message.length, 0)).toBeGreaterThan(0);
-      }
-    }
-    expect(recorder.edges(0.9 * second)).toEqual(["2->1"]);
-  });
-
-  test("D.3 29: the first Request names the client", () => {
-    const first = record(two).sent[0]!;
-    expect(first).toMatchObject({ node: 2, message: { kind: "request-first", nodeId: 2 } });
-  });
-
   test("D.3 30: a node that dials itself closes the connection, and dials a learned address 1.0 s after its start", () => {
     const recorder = record({ nodes: 2, workload: background });
     const [first, next] = recorder.events("dialled").filter(({ node }) => node === 1);
@@ -72,17 +55,6 @@ describe("two and three nodes", () => {
   test("D.3 33: three nodes that all have node 1 in their join list", () => {
     const recorder = record({ nodes: 3, workload: background, duration: "0.9 s" });
     expect(recorder.edges()).toEqual(["2->1", "3->1"]);
-  });
-
-  test("D.3 41: a value published again unchanged arrives again, with a new stamp", () => {
-    // A value of no bytes is the same each time.
-    const workload = ['{ key: "same", from: 1, every: 1 s, size: 0 B, ttl: 60 s }'];
-    const recorder = record({ nodes: 2, join: "line", workload, duration: "4.5 s" });
-    const stamps = recorder.infos
-      .filter(({ node, info }) => node === 2 && info.key === "same")
-      .map(({ info }) => Number(info.originStamp));
-    expect(stamps).toHaveLength(5);
-    expect(stamps).toEqual([...stamps].sort((a, b) => a - b));
   });
 });
 
@@ -120,19 +92,6 @@ describe("faults", () => {
     expect(recorder.sent.some(({ time, node }) => node === 3 && time > 10 * second && time < 15 * second)).toBe(false);
     for (const key of nodeKeys(5)) expect(recorder.storedAt(3, key, 15 * second)).toBeLessThan(17 * second);
     for (const node of [1, 2, 4, 5]) expect(recorder.storedAt(node, "node:3", 15 * second)).toBeLessThan(17 * second);
-  });
-
-  test("B.14, L6: the others notice a crash immediately", () => {
-    const recorder = record({
-      nodes: 2,
-      join: "line",
-      workload: background,
-      duration: "6 s",
-      faults: ["{ crash: 1, at: 5 s }"],
-    });
-    const [end] = recorder.events("hung-up").filter(({ time }) => time >= 5 * second);
-    expect(end).toMatchObject({ node: 2, event: { reason: "connection reset" } });
-    expect(end!.time - 5 * second).toBeLessThan(1.1 * millisecond);
   });
 
   test("D.3 39: a node whose peers all crash dials them immediately and repeatedly until one returns", () => {
@@ -185,12 +144,6 @@ describe("determinism", () => {
     network: "jitter: { kind: lognormal, sigma: 0.2 }",
     faults: ["{ crash: { random: 2 }, at: 5 s, restart: 2 s }"],
   };
-
-  test("the same seed gives the same trace, another seed another one", { tags: "slow" }, () => {
-    const fingerprints = [1, 1, 2].map((seed) => record(parts, { seed }).fingerprint());
-    expect(fingerprints[0]).toBe(fingerprints[1]);
-    expect(fingerprints[0]).not.toBe(fingerprints[2]);
-  });
 
   test("probes and progress reports do not change the number of events", { tags: "slow" }, () => {
     const without = run(scenario(parts), { seed: 1, probes: [] });

@@ -52,6 +52,20 @@ test.for([
   expect(probe.replayed().lines.map((line) => line.replace(/ +/g, " "))).toEqual([` 1 1.500000000 s ${text}`]);
 });
 
+test("the lines' columns are aligned", () => {
+  const probe = windowProbe(driver, { from: 1, to: 9 });
+  probe.nodeDown(1, 2);
+  probe.messageSent(20 * s, 1, message(2), 2);
+  probe.wireControl(20 * s, 1, "heartbeat", 80);
+  expect(probe.replayed().lines).toMatchInlineSnapshot(`
+    [
+      "        1   0.000000001 s  2          is down",
+      "        2  20.000000000 s  1 → 2      request-delta          2 B: envelope 2",
+      "        3  20.000000000 s  1          wire                  80 B: heartbeat",
+    ]
+  `);
+});
+
 test("a window has a digest of each of its events alone, and lines for the first 40", () => {
   const [all, late] = [1, 1000].map((from) => {
     const probe = windowProbe(driver, { from, to: 2000 });

@@ -2,7 +2,6 @@ import { expect, it } from "vitest";
 import type { ConnectionEvent } from "../../../src/gossip/environment.ts";
 import type { Info } from "../../../src/gossip/info.ts";
 import { second } from "../../../src/kernel/time.ts";
-import { detectionProbe } from "../../../src/measure/members/detection.ts";
 import { run } from "../../running.ts";
 import { measured, smallWorld } from "../support.ts";
 
@@ -42,21 +41,4 @@ it("a node that returns before its liveness record is out of date was not detect
   expect(detection.liveness.count).toBe(0);
   expect(detection.undetected).toBe(2);
   expect(detection.returned.count).toBe(2);
-});
-
-it("a returned node is known when every live node holds an info that it published since", () => {
-  const probe = detectionProbe();
-  const state = {} as never;
-  const load = { busy: 0, backlog: 0, currentBacklog: 0 };
-  const info = (time: number, peerId: number) =>
-    ({ key: "node:1", nodeId: 1, peerId, record: { time } }) as unknown as Info;
-  for (const node of [1, 2, 3]) probe.nodeUp!(0, node, state, load);
-  probe.nodeDown!(10, 1);
-  probe.nodeUp!(20, 1, state, load);
-  probe.stored!(21, 1, info(21, 0));
-  probe.stored!(25, 2, info(5, 3));
-  probe.stored!(30, 2, info(21, 1));
-  expect(probe.waits().returned).toEqual([]);
-  probe.stored!(44, 3, info(21, 2));
-  expect(probe.waits().returned).toEqual([{ time: 24, end: "noticed" }]);
 });

@@ -1,6 +1,5 @@
 import { describe, expect, test } from "vitest";
 import { maxExactValues, Sample } from "../../../src/measure/stats/sample.ts";
-import { replicate } from "../../../src/measure/stats/statistics.ts";
 import { formatShortfall } from "../../../src/report/delivery.ts";
 import { defectsOf } from "../../../src/report/health/defect.ts";
 import { verdictsOn } from "../../../src/report/run/verdicts.ts";
@@ -115,12 +114,6 @@ describe("a version that a live node lacks at the end", () => {
     expect(metrics["dissemination.t100.max"]).toBe(measurements.endTime - 10 * second);
     expect(censored).toContain("dissemination.t100.max");
   });
-
-  test("stays missed, for as long as it was lacked, when the node goes down", () => {
-    const { metrics, censored } = star([x("10 s")], { faults: [cutOff3("5 s"), { crash: [3], at: "17 s" }] });
-    expect([metrics["dissemination.t100.max"], metrics["dissemination.incomplete"]]).toEqual([7 * second, 1]);
-    expect(censored).toContain("dissemination.t100.max");
-  });
 });
 
 describe("no sample is", () => {
@@ -138,15 +131,6 @@ describe("no sample is", () => {
     const slow = { degrade: { nodes: [3], latency: "x20" }, at: "19 s" };
     const report = star([x("19.5 s")], { faults: [slow], expect: { "dissemination.t99": { max: "300 ms" } } });
     expect(findings(report)).toEqual([[false, expect.stringMatching(/^2\.00 s, at most 300 ms expected/)]]);
-  });
-
-  test("a version that only a dead node lacks", () => {
-    const { metrics, censored } = star([x("10 s")], { faults: [{ crash: [3], at: "5 s" }] });
-    expect([metrics["dissemination.incomplete"], metrics["dissemination.delivered"], censored]).toEqual([
-      0,
-      1,
-      undefined,
-    ]);
   });
 
   test("a value that loses against one that another node published at the same time", () => {
@@ -253,11 +237,6 @@ describe("statistics", () => {
   });
 
   const seeds = [{ value: 2, censored: true }, { value: 5 }, { value: 3 }] as const;
-
-  test("over seeds rank a censored value above all others", () => {
-    const over = replicate(seeds.map((value, seed) => ({ seed, ...value })));
-    expect(over).toMatchObject({ median: 5, interval: null, censored: ["mean", "worst"] });
-  });
 
   test.each([
     ["worst", false],

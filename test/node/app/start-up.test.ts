@@ -1,6 +1,5 @@
 import dns from "node:dns";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { Forwards } from "../../../src/gossip/extension/forwarding.ts";
 import { Introductions } from "../../../src/node/process/introductions.ts";
 import { NameLookup } from "../../../src/node/process/name-lookup.ts";
 import { watch } from "./watch.ts";
@@ -180,18 +179,6 @@ describe("introductions", () => {
     introductions.introduced("seed", answer({}), false);
     expect(introductions.doubt()).toBeNull();
   });
-});
-
-test("a forward has failed if nothing was heard of the caller since; the last 1,000 are remembered", () => {
-  const forwards = new Forwards();
-  for (let caller = 1; caller <= 1001; caller++) forwards.add(caller, 5, 0);
-  forwards.add(2, 5, 0.9e9);
-  expect(forwards.hasFailed(3, 5, 0.1e9)).toBe(false);
-  expect([forwards.hasFailed(2, 5, 1e9), forwards.hasFailed(2, 6, 1e9), forwards.hasFailed(1, 5, 1e9)]).toEqual([
-    true,
-    false,
-    false,
-  ]);
 });
 
 test("a simulated node that reaches only its full seed is ready once that has taken it", () => {

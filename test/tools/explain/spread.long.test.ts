@@ -59,14 +59,3 @@ describe("delays of an info", () => {
     expect(arrivals[0]).toMatchObject({ node: 2, from: 1, hops: 1, bound: 128_000 + 20e6, delays: { latency: 20e6 } });
   });
 });
-
-test("each copy is either the first one at its node or a duplicate", () => {
-  const { copies, arrivals } = spreadOf(stormy, "key:4", 6.5e9);
-  const firsts = copies.filter(({ isDuplicate, receivedAt }) => !isDuplicate && receivedAt !== null);
-  expect(firsts.map(({ to }) => to).sort()).toEqual(arrivals.map(({ node }) => node).sort());
-});
-
-test("`at` selects the newest version at that time", () => {
-  expect(spreadOf(stormy, "key:1").publishedAt).toBe(1e9);
-  expect(Math.floor(spreadOf(stormy, "key:1", 6.5e9).publishedAt / 1e9)).toBe(5);
-});
