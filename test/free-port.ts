@@ -18,3 +18,5 @@ export async function freePort(): Promise<number> {
   }
   throw new Error(`no port is free from ${first} to ${first + perWorker - 1}`);
 }
+
+export const freeAddress = async () => `127.0.0.1:${await freePort()}`;

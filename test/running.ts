@@ -24,3 +24,10 @@ export const begin = forSeed(running.begin);
 export const measure = forScenario(measuring.measure);
 export const recorder = forScenario(recording.recorder);
 export const decidingCaseProbe = forScenario(cases.decidingCaseProbe);
+
+/** One run with all its measurements, as a report takes it. */
+export function measuredRun(scenario: Scenario, seed = 1, wire: "counted" | "encoded" = "counted") {
+  const { probes, measurements, fingerprint, course } = measure(scenarioOfSeed(scenario, seed));
+  run(scenario, { seed, probes, wire });
+  return { seed, fingerprint: fingerprint(), course: course(), measurements: measurements() };
+}

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { read } from "./ci-project.ts";
-import { folderWith, gossipsim } from "./support.ts";
+import { folderWith, gossipsim, read } from "./support.ts";
 
 /** Records a gate, and returns a check of values that are half as large again. */
 async function grown(seeds: number) {

@@ -3,9 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { assertScenario } from "../../src/index.ts";
 import { Interrupt } from "../../src/runner/terminal/exit-code.ts";
-import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
-import type { Simulator } from "../../src/runner/threads/simulator.ts";
-import { folderWith, gossipsim, tiny } from "./support.ts";
+import { failingWith, folderWith, gossipsim, inline, mistake, named, simulatorWith, tiny } from "./support.ts";
 
 const baseline = "reports/baselines/tiny.yaml";
 
@@ -99,8 +97,8 @@ describe("check", () => {
   test("without arguments, checks all scenarios under scenarios/ and its subfolders", { tags: "slow" }, async () => {
     const folder = folderWith();
     mkdirSync(join(folder, "scenarios/deeper"), { recursive: true });
-    writeFileSync(join(folder, "scenarios/b.yaml"), tiny.replace("tiny", "b"));
-    writeFileSync(join(folder, "scenarios/deeper/a.yml"), tiny.replace("tiny", "a"));
+    writeFileSync(join(folder, "scenarios/b.yaml"), named("b"));
+    writeFileSync(join(folder, "scenarios/deeper/a.yml"), named("a"));
     writeFileSync(join(folder, "scenarios/deeper/rtt.csv"), "");
     await gossipsim(folder, ["check", "--update"]);
     const { code, out } = await gossipsim(folder, ["check"]);
@@ -111,7 +109,7 @@ describe("check", () => {
   test("warns about a baseline without a scenario", { tags: "slow" }, async () => {
     const folder = folderWith();
     mkdirSync(join(folder, "scenarios"));
-    for (const name of ["a", "b"]) writeFileSync(join(folder, `scenarios/${name}.yaml`), tiny.replace("tiny", name));
+    for (const name of ["a", "b"]) writeFileSync(join(folder, `scenarios/${name}.yaml`), named(name));
     await gossipsim(folder, ["check", "--update"]);
     rmSync(join(folder, "scenarios/b.yaml"));
     const { code, err } = await gossipsim(folder, ["check"]);
@@ -121,17 +119,15 @@ describe("check", () => {
   });
 
   test("reports equal results in the order of the files, whichever finishes first", async () => {
-    const folder = folderWith({ "a.yaml": tiny.replace("tiny", "a"), "b.yaml": tiny.replace("tiny", "b") });
-    const inner = createInlineSimulator();
+    const folder = folderWith({ "a.yaml": named("a"), "b.yaml": named("b") });
     let secondDone = (): void => {};
     const second = new Promise<void>((resolve) => {
       secondDone = resolve;
     });
-    const createSimulator = async (): Promise<Simulator> => ({
-      ...inner,
+    const createSimulator = simulatorWith({
       simulate: async (job, onProgress) => {
         if (job.scenario.name === "a") await second;
-        const result = await inner.simulate(job, onProgress);
+        const result = await inline.simulate(job, onProgress);
         secondDone();
         return result;
       },
@@ -158,12 +154,7 @@ describe("check", () => {
 });
 
 describe("mistakes", () => {
-  const wrong = async (folder: string, ...args: string[]) => {
-    const { code, out, err } = await gossipsim(folder, ["check", ...args]);
-    expect({ code, out }).toEqual({ code: 2, out: "" });
-    expect(err).not.toContain("    at ");
-    return err;
-  };
+  const wrong = (folder: string, ...args: string[]) => mistake(folder, "check", ...args);
 
   test("a missing baseline", async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
@@ -201,18 +192,18 @@ describe("mistakes", () => {
     expect(await wrong(folder, "tiny.yaml")).toContain(
       "recorded with the seeds 1, but tiny.yaml now has 1, 2; record it",
     );
-    writeFileSync(join(folder, "other.yaml"), tiny.replace("tiny", "other"));
+    writeFileSync(join(folder, "other.yaml"), named("other"));
     writeFileSync(join(folder, "reports/baselines/other.yaml"), read(folder));
     expect(await wrong(folder, "other.yaml")).toContain("other.yaml: it belongs to another scenario, tiny; record it");
     mkdirSync(join(folder, "reports/baselines/deep.yaml"));
-    writeFileSync(join(folder, "deep.yaml"), tiny.replace("tiny", "deep"));
+    writeFileSync(join(folder, "deep.yaml"), named("deep"));
     expect(await wrong(folder, "deep.yaml")).toBe(
       "gossipsim: reports/baselines/deep.yaml: it is a folder, expected a file\n",
     );
   });
 
   test("all mistakes are reported together, before anything runs", async () => {
-    const folder = folderWith({ "a.yaml": tiny.replace("tiny", "a"), "b.yaml": tiny.replace("tiny", "b") });
+    const folder = folderWith({ "a.yaml": named("a"), "b.yaml": named("b") });
     const lines = (await wrong(folder, "a.yaml", "b.yaml")).trimEnd().split("\n");
     expect(lines.map((line) => line.split(": ")[1])).toEqual(["reports/baselines/a.yaml", "reports/baselines/b.yaml"]);
   });
@@ -252,19 +243,14 @@ describe("mistakes", () => {
 });
 
 describe("baselines are not updated", () => {
-  const two = () => folderWith({ "a.yaml": tiny.replace("tiny", "a"), "b.yaml": tiny.replace("tiny", "b") });
+  const two = () => folderWith({ "a.yaml": named("a"), "b.yaml": named("b") });
 
   test("when a run fails, not even those of other scenarios", { tags: "slow" }, async () => {
     const folder = two();
     await gossipsim(folder, ["check", "a.yaml", "b.yaml", "--update"]);
     const before = ["a", "b"].map((name) => read(folder, `reports/baselines/${name}.yaml`));
     for (const name of ["a.yaml", "b.yaml"]) edit(folder, (text) => text.replace("nodes: 2", "nodes: 3"), name);
-    const inner = createInlineSimulator();
-    const createSimulator = async (): Promise<Simulator> => ({
-      ...inner,
-      simulate: (job, onProgress) =>
-        job.scenario.name === "b" ? Promise.reject(new Error("it broke")) : inner.simulate(job, onProgress),
-    });
+    const createSimulator = failingWith(new Error("it broke"), (job) => job.scenario.name === "b");
     const { code, out, err } = await gossipsim(folder, ["check", "a.yaml", "b.yaml", "--update"], { createSimulator });
     expect(code).toBe(3);
     expect(err).toContain("b, seed 1: internal error");
@@ -278,12 +264,10 @@ describe("baselines are not updated", () => {
   test("when the command is interrupted", { tags: "slow" }, async () => {
     const folder = two();
     const controller = new AbortController();
-    const inner = createInlineSimulator();
-    const createSimulator = async (): Promise<Simulator> => ({
-      ...inner,
+    const createSimulator = simulatorWith({
       simulate: (job, onProgress) => {
         if (job.scenario.name === "b") controller.abort(new Interrupt("interrupted", 130));
-        return inner.simulate(job, onProgress);
+        return inline.simulate(job, onProgress);
       },
     });
     const args = ["check", "a.yaml", "b.yaml", "--update"];

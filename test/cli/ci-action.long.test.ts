@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { XMLValidator } from "fast-xml-parser";
 import { describe, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
-import { bash, project, read, regressed } from "./ci-project.ts";
-import { gossipsim, repository, tiny } from "./support.ts";
+import { bash, project, regressed } from "./ci-project.ts";
+import { gossipsim, read, repository, tiny } from "./support.ts";
 
 interface Step {
   readonly name: string;

@@ -4,8 +4,8 @@ import { XMLValidator } from "fast-xml-parser";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { schemaErrors } from "../report/check-schema.ts";
-import { bash, project, read, regressed } from "./ci-project.ts";
-import { folderWith, gossipsim, repository, tiny } from "./support.ts";
+import { bash, project, regressed } from "./ci-project.ts";
+import { folderWith, gossipsim, read, repository, tiny } from "./support.ts";
 
 const page = readFileSync(join(repository, "docs/ci.md"), "utf8");
 

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { chmodSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { folderWith, gossipsim, repository, tiny } from "./support.ts";
@@ -37,10 +37,6 @@ export function bash(folder: string, script: string, env: Readonly<Record<string
     encoding: "utf8",
   });
   return { code: status, out: stdout, err: stderr };
-}
-
-export function read(folder: string, file: string): string {
-  return readFileSync(join(folder, file), "utf8");
 }
 
 /** A project with a recorded baseline that its scenario no longer matches. */

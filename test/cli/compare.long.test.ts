@@ -1,11 +1,8 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
-import type { Simulator } from "../../src/runner/threads/simulator.ts";
-import { folderWith, gossipsim, tiny } from "./support.ts";
+import { failingWith, folderWith, gossipsim, mistake, read, tiny } from "./support.ts";
 
-const read = (folder: string, ...path: string[]) => readFileSync(join(folder, ...path), "utf8");
 const three = tiny.replace("name: tiny", "name: three").replace("nodes: 2", "nodes: 3");
 
 describe("compare", () => {
@@ -124,14 +121,7 @@ describe("compare", () => {
 
   test("a failed run is reported with the command that reproduces it", async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
-    const inner = createInlineSimulator();
-    const createSimulator = async (): Promise<Simulator> => ({
-      ...inner,
-      simulate: (job, onProgress) =>
-        job.scenario.cluster.nodes.length === 3
-          ? Promise.reject(new Error("it broke"))
-          : inner.simulate(job, onProgress),
-    });
+    const createSimulator = failingWith(new Error("it broke"), (job) => job.scenario.cluster.nodes.length === 3);
     const { code, out, err } = await gossipsim(folder, ["compare", "tiny.yaml", "--set", "cluster.nodes=3"], {
       createSimulator,
     });
@@ -213,12 +203,7 @@ network: { sites: { latency: 5 ms } }
 });
 
 describe("mistakes", () => {
-  const wrong = async (folder: string, ...args: string[]) => {
-    const { code, out, err } = await gossipsim(folder, ["compare", ...args]);
-    expect({ code, out }).toEqual({ code: 2, out: "" });
-    expect(err).not.toContain("    at ");
-    return err;
-  };
+  const wrong = (folder: string, ...args: string[]) => mistake(folder, "compare", ...args);
 
   test("the arguments", async () => {
     const folder = folderWith({ "tiny.yaml": tiny });

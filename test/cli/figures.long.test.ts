@@ -2,9 +2,8 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import Papa from "papaparse";
 import { expect, test } from "vitest";
-import { folderWith, gossipsim } from "./support.ts";
+import { folderWith, gossipsim, read } from "./support.ts";
 
-const read = (...path: string[]) => readFileSync(join(...path), "utf8");
 const rowsOf = (...path: string[]) => Papa.parse(read(...path).trim(), { header: true, dynamicTyping: true }).data;
 
 const outage = `name: o

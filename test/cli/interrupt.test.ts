@@ -1,11 +1,10 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { cached, filesIn, small } from "./cache-support.ts";
-import { folderWith, gossipsim } from "./support.ts";
+import { folderWith, gossipsim, read } from "./support.ts";
 
 const limited = `${small}expect: { bytes.total: { max: 1 MB } }\n`;
-const read = (...path: string[]) => readFileSync(join(...path), "utf8");
 const run = ["run", "a.yaml", "--no-charts"];
 
 test("a run that is cut short reports what a run of that length measures, without verdicts", {

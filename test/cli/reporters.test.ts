@@ -1,11 +1,9 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { XMLValidator } from "fast-xml-parser";
 import { describe, expect, test } from "vitest";
 import { Interrupt } from "../../src/runner/terminal/exit-code.ts";
-import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
-import type { Simulator } from "../../src/runner/threads/simulator.ts";
-import { folderWith, gossipsim, tiny } from "./support.ts";
+import { folderWith, gossipsim, inline, read, simulatorWith, tiny } from "./support.ts";
 
 const changed = ["check", "tiny.yaml", "--set", "protocol.batchDelay=10ms"];
 
@@ -18,10 +16,6 @@ async function project(): Promise<string> {
 
 function filesIn(folder: string): string[] {
   return readdirSync(folder, { recursive: true, encoding: "utf8" }).sort();
-}
-
-function read(folder: string, file: string): string {
-  return readFileSync(join(folder, file), "utf8");
 }
 
 describe("destinations", () => {
@@ -126,7 +120,7 @@ describe("contents", () => {
     const folder = folderWith({ "tiny.yaml": `${tiny}seeds: ${seeds}\n` });
     await gossipsim(folder, ["check", "tiny.yaml", "--update"]);
     const args = ["check", "tiny.yaml", "--reporter", "junit=report.xml", "--reporter", "json"];
-    const { code, out } = await gossipsim(folder, args, { createSimulator: async () => failingFor(failing) });
+    const { code, out } = await gossipsim(folder, args, { createSimulator: failingFor(failing) });
     expect(code).toBe(3);
     const failed = failing.map((seed) => ({ seed, reason: `seed ${seed} fails` }));
     expect(JSON.parse(out)).toMatchObject({ counts: { failed: 1 }, scenarios: [{ outcome: "failed", failed }] });
@@ -136,7 +130,7 @@ describe("contents", () => {
   test("no baselines recorded, when runs failed", async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml", "--update", "--reporter", "json"], {
-      createSimulator: async () => failingFor([1]),
+      createSimulator: failingFor([1]),
     });
     expect(code).toBe(3);
     expect(JSON.parse(out)).toMatchObject({ recording: "withheld", counts: { failed: 1 } });
@@ -147,17 +141,15 @@ describe("contents", () => {
     const folder = await project();
     const before = filesIn(folder);
     const controller = new AbortController();
-    const simulator = createInlineSimulator();
-    const interrupted: Simulator = {
-      ...simulator,
+    const createSimulator = simulatorWith({
       async simulate(job, onProgress) {
         controller.abort(new Interrupt("interrupted", 130));
-        return simulator.simulate(job, onProgress);
+        return inline.simulate(job, onProgress);
       },
-    };
+    });
     const env = { GITHUB_STEP_SUMMARY: join(folder, "summary.md") };
     const args = [...changed, "--set", "seeds=1", "--reporter", "junit=report.xml", "--reporter", "github"];
-    const io = { env, interrupted: controller.signal, createSimulator: async () => interrupted };
+    const io = { env, interrupted: controller.signal, createSimulator };
     const { code, out } = await gossipsim(folder, args, io);
     expect({ code, annotated: out.includes("::") }).toEqual({ code: 130, annotated: false });
     expect(filesIn(folder).filter((file) => !file.startsWith("reports/tiny.interrupted"))).toEqual(before);
@@ -165,16 +157,13 @@ describe("contents", () => {
 });
 
 /** Fails for these seeds, by a defect. */
-function failingFor(seeds: readonly number[]): Simulator {
-  const simulator = createInlineSimulator();
-  return {
-    ...simulator,
+const failingFor = (seeds: readonly number[]) =>
+  simulatorWith({
     async simulate(job, onProgress) {
       if (seeds.includes(job.seed)) throw new Error(`seed ${job.seed} fails`);
-      return simulator.simulate(job, onProgress);
+      return inline.simulate(job, onProgress);
     },
-  };
-}
+  });
 
 describe("mistakes are reported in one line, before anything runs", () => {
   test.each([
@@ -202,7 +191,7 @@ describe("mistakes are reported in one line, before anything runs", () => {
     mkdirSync(join(folder, "folder"));
     const before = filesIn(folder);
     const words = ["check", "tiny.yaml", "--no-baselines", "--reporter", ...reporter.split(" ")];
-    const outcome = await gossipsim(folder, words, { createSimulator: async () => failingFor([1]) });
+    const outcome = await gossipsim(folder, words, { createSimulator: failingFor([1]) });
     expect(outcome).toEqual({ code: 2, out: "", err: `gossipsim: ${message}\n` });
     expect(filesIn(folder)).toEqual(before);
   });

@@ -4,13 +4,8 @@ import { describe, expect, test } from "vitest";
 import { UserError } from "../../src/kernel/user-error.ts";
 import type { Report } from "../../src/report/run/report.ts";
 import { Interrupt } from "../../src/runner/terminal/exit-code.ts";
-import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
 import type { Simulator } from "../../src/runner/threads/simulator.ts";
-import { folderWith, gossipsim, tiny } from "./support.ts";
-
-function named(name: string): string {
-  return tiny.replace("name: tiny", `name: ${name}`);
-}
+import { failingWith, folderWith, gossipsim, inline, named, simulatorWith, tiny } from "./support.ts";
 
 /** What a report consists of, in the order of names, where no charts are drawn. */
 const filesWithoutCharts = ["recording.bin", "report.html", "report.json", "series.csv", "summary.md"];
@@ -86,20 +81,18 @@ describe("the report", () => {
 
 describe("several runs at a time", () => {
   /** All runs begin, then they end in the opposite order. */
-  const backwards = (count: number) => async (): Promise<Simulator> => {
-    const inner = createInlineSimulator();
+  const backwards = (count: number) => {
     const begun: (() => void)[] = [];
-    return {
-      ...inner,
+    return simulatorWith({
       simulate: async (job, onProgress) => {
         const turn = new Promise<void>((resolve) => begun.push(resolve));
         if (begun.length === count) begun.pop()!();
         await turn;
-        const result = await inner.simulate(job, onProgress);
+        const result = await inline.simulate(job, onProgress);
         begun.pop()?.();
         return result;
       },
-    };
+    });
   };
 
   test("a report lists seeds in the given order, whichever finishes first", { tags: "slow" }, async () => {
@@ -112,18 +105,14 @@ describe("several runs at a time", () => {
   test("--jobs takes precedence over the number of cores", { tags: "slow" }, async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
     let [underWay, most] = [0, 0];
-    const createSimulator = async (): Promise<Simulator> => {
-      const inner = createInlineSimulator();
-      return {
-        ...inner,
-        simulate: async (job, onProgress) => {
-          most = Math.max(most, ++underWay);
-          const result = await inner.simulate(job, onProgress);
-          underWay--;
-          return result;
-        },
-      };
-    };
+    const createSimulator = simulatorWith({
+      simulate: async (job, onProgress) => {
+        most = Math.max(most, ++underWay);
+        const result = await inline.simulate(job, onProgress);
+        underWay--;
+        return result;
+      },
+    });
     const run = (...jobs: string[]) =>
       gossipsim(folder, ["run", "tiny.yaml", "--seeds", "5", "--json", ...jobs], { cores: 3, createSimulator });
     for (const [jobs, expected] of [
@@ -153,10 +142,7 @@ describe("the report folder", () => {
     const target = join(folder, "reports", "tiny");
     mkdirSync(target, { recursive: true });
     const refused = async () => {
-      const createSimulator = async (): Promise<Simulator> => ({
-        ...createInlineSimulator(),
-        simulate: () => expect.fail("was simulated"),
-      });
+      const createSimulator = simulatorWith({ simulate: () => expect.fail("was simulated") });
       const { code, err } = await gossipsim(folder, ["run", "tiny.yaml"], { createSimulator });
       expect(code).toBe(2);
       return err;
@@ -175,17 +161,13 @@ describe("the report folder", () => {
   test("files that appear there during the run are not touched either", async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
     const target = join(folder, "reports", "tiny");
-    const createSimulator = async (): Promise<Simulator> => {
-      const { simulate, ...rest } = createInlineSimulator();
-      return {
-        ...rest,
-        simulate: (job, onProgress) => {
-          mkdirSync(target, { recursive: true });
-          writeFileSync(join(target, "thesis.tex"), "mine");
-          return simulate(job, onProgress);
-        },
-      };
-    };
+    const createSimulator = simulatorWith({
+      simulate: (job, onProgress) => {
+        mkdirSync(target, { recursive: true });
+        writeFileSync(join(target, "thesis.tex"), "mine");
+        return inline.simulate(job, onProgress);
+      },
+    });
     const { code } = await gossipsim(folder, ["run", "tiny.yaml", "--no-charts"], { createSimulator });
     expect(code).toBe(2);
     expect(readdirSync(join(folder, "reports"))).toEqual(["tiny"]);
@@ -217,21 +199,17 @@ describe("ending early", () => {
   test("an interrupt leaves only the reports of finished scenarios", { tags: "slow" }, async () => {
     const folder = folderWith({ "a.yaml": named("a"), "b.yaml": named("b") });
     const controller = new AbortController();
-    const createSimulator = async (): Promise<Simulator> => {
-      let end = (): void => {};
-      const { simulate, ...rest } = createInlineSimulator();
-      return {
-        ...rest,
-        // The run of b lasts until the interrupt, which comes when the report of a is there.
-        simulate: (job, onProgress) =>
-          job.scenario.name === "a"
-            ? simulate(job, onProgress)
-            : new Promise((_, reject) => {
-                end = () => reject(new Error("closed"));
-              }),
-        close: async () => end(),
-      };
-    };
+    let end = (): void => {};
+    const createSimulator = simulatorWith({
+      // The run of b lasts until the interrupt, which comes when the report of a is there.
+      simulate: (job, onProgress) =>
+        job.scenario.name === "a"
+          ? inline.simulate(job, onProgress)
+          : new Promise((_, reject) => {
+              end = () => reject(new Error("closed"));
+            }),
+      close: async () => end(),
+    });
     let out = "";
     const print = (text: string): void => {
       out += text;
@@ -248,10 +226,7 @@ describe("ending early", () => {
 
   test("a defect is reported with its stack trace and the command that reproduces it", async () => {
     const folder = folderWith({ "my tiny.yaml": tiny });
-    const createSimulator = async (): Promise<Simulator> => ({
-      ...createInlineSimulator(),
-      simulate: () => Promise.reject(new Error("an invariant is broken")),
-    });
+    const createSimulator = simulatorWith({ simulate: () => Promise.reject(new Error("an invariant is broken")) });
     const args = ["run", "my tiny.yaml", "--seeds", "7,8", "--set", "cluster.nodes=3", "--wire", "encoded"];
     const { code, out, err } = await gossipsim(folder, args, { createSimulator });
     expect({ code, out }).toEqual({ code: 3, out: "" });
@@ -266,14 +241,7 @@ describe("ending early", () => {
 
 describe("a failed run", () => {
   /** Fails one seed of the scenario named a. */
-  const failing = (error: Error) => async (): Promise<Simulator> => {
-    const inner = createInlineSimulator();
-    return {
-      ...inner,
-      simulate: (job, onProgress) =>
-        job.scenario.name === "a" && job.seed === 2 ? Promise.reject(error) : inner.simulate(job, onProgress),
-    };
-  };
+  const failing = (error: Error) => failingWith(error, ({ scenario, seed }) => scenario.name === "a" && seed === 2);
   const broken = new Error("an invariant is broken");
 
   test("does not stop the others: the report covers the other seeds and says that it is incomplete", {
@@ -320,19 +288,15 @@ describe("the progress line", () => {
   test("is shown after a second and removed at the end", { tags: "slow" }, async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
     let now = 0;
-    const createSimulator = async (): Promise<Simulator> => {
-      const inner = createInlineSimulator();
-      return {
-        ...inner,
-        simulate: async (job, onProgress) => {
-          for (const time of [0.5e9, 1e9, 1.5e9]) {
-            now += 600;
-            onProgress(time, 0.5, { median: 20e6, bytes: 2048 });
-          }
-          return inner.simulate(job, onProgress);
-        },
-      };
-    };
+    const createSimulator = simulatorWith({
+      simulate: async (job, onProgress) => {
+        for (const time of [0.5e9, 1e9, 1.5e9]) {
+          now += 600;
+          onProgress(time, 0.5, { median: 20e6, bytes: 2048 });
+        }
+        return inline.simulate(job, onProgress);
+      },
+    });
     const terminal = { terminalWidth: () => 100, now: () => now, createSimulator };
     const { err } = await gossipsim(folder, ["run", "tiny.yaml", "--no-charts", "--verbose"], terminal);
     const lines = err.split("\r").filter((line) => line.includes("tiny"));
@@ -347,32 +311,28 @@ describe("the progress line", () => {
     const folder = folderWith({ "tiny.yaml": tiny.replace(/duration: .*\nstop: .*/, "duration: 10 d") });
     const day = 86_400e9;
     let now = 0;
-    const createSimulator = async (): Promise<Simulator> => {
-      const inner = createInlineSimulator();
-      const shown: ((time: number, membership: number) => void)[] = [];
-      let bothBegun = (): void => {};
-      const both = new Promise<void>((resolve) => {
-        bothBegun = resolve;
-      });
-      return {
-        ...inner,
-        simulate: async (job, onProgress) => {
-          const number = shown.push(onProgress);
-          if (number === 1) await both;
-          if (number === 2) {
-            for (const tick of [1, 2]) {
-              now += 60_000;
-              shown[0]!(tick * day, 1);
-              shown[1]!(tick * 2 * day, 1);
-            }
+    const shown: ((time: number, membership: number) => void)[] = [];
+    let bothBegun = (): void => {};
+    const both = new Promise<void>((resolve) => {
+      bothBegun = resolve;
+    });
+    const createSimulator = simulatorWith({
+      simulate: async (job, onProgress) => {
+        const number = shown.push(onProgress);
+        if (number === 1) await both;
+        if (number === 2) {
+          for (const tick of [1, 2]) {
             now += 60_000;
-            shown[0]!(3 * day, 1);
-            bothBegun();
+            shown[0]!(tick * day, 1);
+            shown[1]!(tick * 2 * day, 1);
           }
-          return inner.simulate({ ...job, scenario: { ...job.scenario, duration: 1e9 } }, () => {});
-        },
-      };
-    };
+          now += 60_000;
+          shown[0]!(3 * day, 1);
+          bothBegun();
+        }
+        return inline.simulate({ ...job, scenario: { ...job.scenario, duration: 1e9 } }, () => {});
+      },
+    });
     const terminal = { terminalWidth: () => 100, now: () => now, cores: 2, createSimulator };
     const { err } = await gossipsim(folder, ["run", "tiny.yaml", "--no-charts", "--seeds", "3"], terminal);
     const lines = err.split("\r").filter((line) => line.includes("0/3 runs"));
@@ -382,12 +342,11 @@ describe("the progress line", () => {
 
   test("expects the other seeds to take as long as the finished ones", async () => {
     let now = 0;
-    const inner = createInlineSimulator();
     const simulate: Simulator["simulate"] = (job) => {
       now += 5000;
-      return inner.simulate(job, () => {});
+      return inline.simulate(job, () => {});
     };
-    const io = { terminalWidth: () => 100, now: () => now, createSimulator: async () => ({ ...inner, simulate }) };
+    const io = { terminalWidth: () => 100, now: () => now, createSimulator: simulatorWith({ simulate }) };
     const args = ["run", "tiny.yaml", "--no-charts", "--seeds", "4", "-j", "1"];
     const { err } = await gossipsim(folderWith({ "tiny.yaml": tiny }), args, io);
     expect(err.match(/\d\/4 runs, \d+ s/g)).toEqual(["1/4 runs, 15 s", "2/4 runs, 10 s", "3/4 runs, 5 s"]);
@@ -436,15 +395,10 @@ describe("expectations", () => {
   });
 
   test("a failed run takes precedence over a violated expectation in the exit code", async () => {
-    const inline = createInlineSimulator();
-    const failing: Simulator = {
-      ...inline,
-      simulate: (job, onProgress) =>
-        job.seed === 2 ? Promise.reject(new UserError("out of memory")) : inline.simulate(job, onProgress),
-    };
+    const createSimulator = failingWith(new UserError("out of memory"), ({ seed }) => seed === 2);
     const folder = folderWith({ "a.yaml": promising("100 B") });
     const args = ["run", "a.yaml", "--seeds", "2", "--no-charts", "--quiet"];
-    const { code } = await gossipsim(folder, args, { createSimulator: async () => failing });
+    const { code } = await gossipsim(folder, args, { createSimulator });
     expect(code).toBe(2);
   });
 });

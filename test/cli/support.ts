@@ -3,10 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parquetReadObjects } from "hyparquet";
-import { afterEach } from "vitest";
+import { afterEach, expect } from "vitest";
 import { main } from "../../src/cli/cli.ts";
 import type { Io } from "../../src/runner/terminal/io.ts";
 import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
+import type { Simulator } from "../../src/runner/threads/simulator.ts";
 
 export const repository = fileURLToPath(new URL("../../", import.meta.url));
 
@@ -18,6 +19,11 @@ stop: { when: membership, settle: 0 s }
 cluster: { nodes: 2 }
 network: { sites: { latency: 1 ms } }
 `;
+
+/** `tiny` under another name. */
+export const named = (name: string) => tiny.replace("name: tiny", `name: ${name}`);
+
+export const read = (...path: string[]) => readFileSync(join(...path), "utf8");
 
 const folders: string[] = [];
 
@@ -73,3 +79,23 @@ export async function gossipsim(cwd: string, args: readonly string[], overrides:
   const code = await main(args, io);
   return { code, out, err };
 }
+
+/** Runs a command that must be refused as a user's mistake, and returns the message. */
+export async function mistake(cwd: string, ...args: string[]): Promise<string> {
+  const { code, out, err } = await gossipsim(cwd, args);
+  expect({ code, out }).toEqual({ code: 2, out: "" });
+  expect(err).not.toContain("    at ");
+  return err;
+}
+
+/** The usual simulator, for a test that replaces one of its methods and then calls the original. */
+export const inline = createInlineSimulator();
+
+/** A `createSimulator` with these methods replaced. */
+export const simulatorWith = (methods: Partial<Simulator>) => async () => ({ ...inline, ...methods });
+
+/** A `createSimulator` whose runs fail with `error` if `fails` selects them. */
+export const failingWith = (error: Error, fails: (job: Parameters<Simulator["simulate"]>[0]) => boolean) =>
+  simulatorWith({
+    simulate: (job, onProgress) => (fails(job) ? Promise.reject(error) : inline.simulate(job, onProgress)),
+  });

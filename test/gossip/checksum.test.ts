@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { encodeValue, valueData, verifyValue } from "../../src/gossip/wire/checksum.ts";
 import fc from "../property.ts";
+import { fromHex, hex } from "./messages-support.ts";
 
 const clusterId = "00112233445566778899aabbccddeeff";
 
@@ -27,12 +28,12 @@ const vectors = [
 
 describe("A.2 raw bytes of a value", () => {
   test.each(vectors)("$name: is encoded to the exact bytes", ({ key, data, raw }) => {
-    expect(hex(encodeValue(key, bytes(data)))).toBe(raw);
+    expect(hex(encodeValue(key, fromHex(data)))).toBe(raw);
   });
 
   test.each(vectors)("$name: is verified and decoded", ({ key, data, raw }) => {
-    expect(verifyValue(key, bytes(raw))).toBe(true);
-    expect(hex(valueData(bytes(raw)))).toBe(data);
+    expect(verifyValue(key, fromHex(raw))).toBe(true);
+    expect(hex(valueData(fromHex(raw)))).toBe(data);
   });
 
   test("any key and data survive a round trip, and any changed byte is detected", () => {
@@ -53,49 +54,41 @@ describe("A.2 raw bytes of a value", () => {
 
   test("the key is hashed as UTF-8", () => {
     // The checksum of the key's bytes c3 a9 e2 82 ac f0 9f 98 80, the tag and no data, from zlib's crc32.
-    expect(hex(encodeValue("é€😀", bytes("")))).toBe("743a602703");
+    expect(hex(encodeValue("é€😀", fromHex("")))).toBe("743a602703");
   });
 
   test("the wrong key is detected", () => {
-    expect(verifyValue("node:4", bytes("9b93d73903"))).toBe(false);
+    expect(verifyValue("node:4", fromHex("9b93d73903"))).toBe(false);
   });
 
   test("a checksum of 0 is stored as 1", () => {
     // Four bytes chosen so that the CRC-32 of "zero", 03 and them is 0.
-    const raw = encodeValue("zero", bytes("33987838"));
+    const raw = encodeValue("zero", fromHex("33987838"));
     expect(hex(raw)).toBe("000000010333987838");
     expect(verifyValue("zero", raw)).toBe(true);
   });
 
   test("a stored 0 means no checksum, and is accepted", () => {
-    expect(verifyValue("any", bytes("0000000003ffff"))).toBe(true);
+    expect(verifyValue("any", fromHex("0000000003ffff"))).toBe(true);
   });
 
   test("the checksum covers the tag", () => {
-    expect(verifyValue("node:3", bytes("9b93d73901"))).toBe(false);
+    expect(verifyValue("node:3", fromHex("9b93d73901"))).toBe(false);
   });
 
   test("an empty value is accepted and has no data", () => {
-    expect(verifyValue("any", bytes(""))).toBe(true);
-    expect(valueData(bytes(""))).toEqual(bytes(""));
+    expect(verifyValue("any", fromHex(""))).toBe(true);
+    expect(valueData(fromHex(""))).toEqual(fromHex(""));
   });
 
   test.each(["00", "0000", "000000", "00000000"])("%s is shorter than a header", (raw) => {
-    expect(verifyValue("any", bytes(raw))).toBe(false);
-    expect(valueData(bytes(raw))).toEqual(bytes(""));
+    expect(verifyValue("any", fromHex(raw))).toBe(false);
+    expect(valueData(fromHex(raw))).toEqual(fromHex(""));
   });
 
   test("a view into a larger buffer is read at its offset", () => {
-    const inside = bytes("ffff9b93d73903ff").subarray(2, 7);
+    const inside = fromHex("ffff9b93d73903ff").subarray(2, 7);
     expect(verifyValue("node:3", inside)).toBe(true);
     expect(valueData(inside).length).toBe(0);
   });
 });
-
-function bytes(text: string): Uint8Array {
-  return Uint8Array.from(text.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
-}
-
-function hex(data: Uint8Array): string {
-  return Array.from(data, (byte) => byte.toString(16).padStart(2, "0")).join("");
-}

@@ -1,17 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { decodeNodeDescriptor, encodeNodeDescriptor, type NodeDescriptor } from "../../src/gossip/wire/descriptors.ts";
 import fc from "../property.ts";
+import { fromHex, hex } from "./messages-support.ts";
+import { descriptor } from "./support.ts";
 
-const plain: NodeDescriptor = {
-  nodeId: 1,
-  address: "127.0.0.1:26257",
-  attrs: [],
-  locality: [],
-  serverVersion: { major: 0, minor: 0, patch: 0, unstable: 0 },
-  buildTag: "",
-  startedAt: 0n,
-  localityAddresses: [],
-};
+const plain: NodeDescriptor = descriptor(1, "127.0.0.1:26257");
 
 const full: NodeDescriptor = {
   nodeId: 300,
@@ -34,12 +27,12 @@ describe("A.1 node descriptor", () => {
 
   test("G11: version 2.0 and older", () => {
     expect(hex(encodeNodeDescriptor(plain, "2.0"))).toBe(g11);
-    expect(decodeNodeDescriptor(bytes(g11))).toEqual(plain);
+    expect(decodeNodeDescriptor(fromHex(g11))).toEqual(plain);
   });
 
   test("G12: version 2.1", () => {
     expect(hex(encodeNodeDescriptor(plain, "2.1"))).toBe(`${g11}32003800`);
-    expect(decodeNodeDescriptor(bytes(`${g11}32003800`))).toEqual(plain);
+    expect(decodeNodeDescriptor(fromHex(`${g11}32003800`))).toEqual(plain);
   });
 
   test("every field is encoded in its place", () => {
@@ -57,7 +50,7 @@ describe("A.1 node descriptor", () => {
     ].join("");
     expect(hex(encodeNodeDescriptor(full, "2.0"))).toBe(base);
     expect(hex(encodeNodeDescriptor(full, "2.1"))).toBe(base + added);
-    expect(decodeNodeDescriptor(bytes(base + added))).toEqual(full);
+    expect(decodeNodeDescriptor(fromHex(base + added))).toEqual(full);
   });
 
   test("A.4: a realistic descriptor has 90 bytes in version 2.0 and 108 in 2.1", () => {
@@ -85,7 +78,7 @@ describe("A.1 node descriptor", () => {
   });
 
   test("missing submessages count as empty, also inside a locality address", () => {
-    expect(decodeNodeDescriptor(bytes("08014200"))).toEqual({
+    expect(decodeNodeDescriptor(fromHex("08014200"))).toEqual({
       ...empty,
       nodeId: 1,
       localityAddresses: [{ address: "", tier: { key: "", value: "" } }],
@@ -93,11 +86,11 @@ describe("A.1 node descriptor", () => {
   });
 
   test("a field of a later version is skipped", () => {
-    expect(decodeNodeDescriptor(bytes(`${g11}4a0401020304`))).toEqual(plain);
+    expect(decodeNodeDescriptor(fromHex(`${g11}4a0401020304`))).toEqual(plain);
   });
 
   test.each(["08", "0a", "12160a03", "08ffffffffffffffffffffff", `${g11}3205`])("%s is malformed", (malformed) => {
-    expect(() => decodeNodeDescriptor(bytes(malformed))).toThrow(/^malformed cockroach.roachpb.NodeDescriptor: ./);
+    expect(() => decodeNodeDescriptor(fromHex(malformed))).toThrow(/^malformed cockroach.roachpb.NodeDescriptor: ./);
   });
 
   test("a start time of more than 64 bits is rejected", () => {
@@ -143,14 +136,6 @@ const anyDescriptor: fc.Arbitrary<NodeDescriptor> = fc.record(
   },
   { noNullPrototype: true },
 );
-
-function bytes(digits: string): Uint8Array {
-  return Uint8Array.from(digits.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
-}
-
-function hex(data: Uint8Array): string {
-  return Array.from(data, (byte) => byte.toString(16).padStart(2, "0")).join("");
-}
 
 /** The hex digits of a text in ASCII. */
 function text(ascii: string): string {

@@ -5,6 +5,7 @@ import { makeRequest, makeResponse } from "../../src/gossip/wire/messages.ts";
 import {
   connectedNode,
   deltas,
+  dialledNode,
   dials,
   forwardFrom,
   hangUp,
@@ -35,10 +36,7 @@ describe("a single node", () => {
   });
 
   test("works without an observer", () => {
-    const node = new TestNode({ isObserved: false });
-    node.gossip.start([addressOf(2)]);
-    node.environment.settle();
-    node.lastDialled.handler.opened();
+    const { node } = dialledNode({ isObserved: false });
     node.lastDialled.handler.received(responseFrom(2));
     const stream = node.accept(requestFrom(3, { delta: [info({ key: "a", nodeId: 3 })] }));
     node.accept(requestFrom(3));

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { never } from "../../src/gossip/stamp.ts";
 import {
   connectedNode,
+  dialledNode,
   dials,
   forwardFrom,
   hangUp,
@@ -48,12 +49,8 @@ describe("one event at a time", () => {
   });
 
   test("M4: culls without an observer, too", () => {
-    const node = new TestNode({ isObserved: false });
-    node.gossip.start([addressOf(2)]);
-    node.environment.settle();
-    const { handler } = node.lastDialled;
-    handler.opened();
-    handler.received(responseFrom(2, [sentinel()]));
+    const { node, stream } = dialledNode({ isObserved: false });
+    stream.handler.received(responseFrom(2, [sentinel()]));
     node.environment.settle();
     node.gossip.outgoing.maxSize = 1;
     node.environment.advance(75 * second);

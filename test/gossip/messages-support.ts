@@ -136,3 +136,5 @@ export function fieldsOf(bytes: Uint8Array): { number: number; value: Uint8Array
 }
 
 export const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString("hex");
+
+export const fromHex = (digits: string) => Uint8Array.from(Buffer.from(digits, "hex"));

@@ -14,7 +14,7 @@ import {
 } from "../../src/gossip/wire/proto.ts";
 import { Codec } from "../../src/gossip/wire/wire.ts";
 import fc, { cases } from "../property.ts";
-import { arbitraryRequest, arbitraryResponse } from "./messages-support.ts";
+import { arbitraryRequest, arbitraryResponse, fromHex, hex } from "./messages-support.ts";
 
 const w = 1_530_000_000_000_000_000n;
 const clusterId = "00112233445566778899aabbccddeeff";
@@ -57,7 +57,7 @@ const goldenVectors: readonly { name: string; type: MessageName; message: object
       addr: addressA,
       high_water_stamps: { 2: toInt64(w + 2000n), 1: toInt64(w + 1n) },
       delta: {},
-      cluster_id: bytes(clusterId),
+      cluster_id: fromHex(clusterId),
     },
     encoded:
       "080112160a03746370120f3132372e302e302e313a32363235371a0c0801108180e4d2ccdce99d151a0c080210d08fe4d2ccdce99d152a1000112233445566778899aabbccddeeff",
@@ -143,7 +143,7 @@ const goldenVectors: readonly { name: string; type: MessageName; message: object
     type: "cockroach.gossip.Info",
     message: {
       value: {
-        raw_bytes: bytes("18758d9903000000000000000f"),
+        raw_bytes: fromHex("18758d9903000000000000000f"),
         timestamp: { wall_time: toInt64(1_452_001_314_029_601_456n), logical: 0 },
       },
       orig_stamp: toInt64(1_452_001_314_029_608_641n),
@@ -295,19 +295,11 @@ function plain(part: unknown): unknown {
   return Object.fromEntries(Object.entries(part).map(([name, field]) => [name, plain(field)]));
 }
 
-function hex(data: Uint8Array): string {
-  return Buffer.from(data).toString("hex");
-}
-
 function info(rawBytes: string, rest: { ttl_stamp: Int64; node_id: number }) {
-  const value = { raw_bytes: bytes(rawBytes), timestamp: { wall_time: toInt64(w) } };
+  const value = { raw_bytes: fromHex(rawBytes), timestamp: { wall_time: toInt64(w) } };
   return { value, orig_stamp: toInt64(w + 1n), ...rest };
 }
 
 function tcp(port: number) {
   return { network_field: "tcp", address_field: `127.0.0.1:${port}` };
-}
-
-function bytes(digits: string): Uint8Array {
-  return Uint8Array.from(Buffer.from(digits, "hex"));
 }

@@ -3,6 +3,7 @@ import type { BootstrapStorage } from "../../src/gossip/peers/bootstrap-addresse
 import { encodeValue } from "../../src/gossip/wire/checksum.ts";
 import { encodeNodeDescriptor } from "../../src/gossip/wire/descriptors.ts";
 import { makeResponse } from "../../src/gossip/wire/messages.ts";
+import { dials } from "./conversation.ts";
 import { addressOf, descriptor, info, quiet, second, TestNode } from "./support.ts";
 
 const stored = (...addresses: string[]): BootstrapStorage & { addresses: readonly string[] } => ({
@@ -14,8 +15,6 @@ const stored = (...addresses: string[]): BootstrapStorage & { addresses: readonl
     this.addresses = [...written];
   },
 });
-
-const dials = (node: TestNode) => node.environment.dialled.map(({ address }) => address);
 
 /** The `node:` info of a node as one hop away tells it. */
 const nodeInfo = (nodeId: number, address = addressOf(nodeId)) => {

@@ -1,17 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { infoStatus } from "../../src/gossip/info-status.ts";
-import { noStamps } from "../../src/gossip/wire/message-stamps.ts";
-import { makeRequest, makeResponse } from "../../src/gossip/wire/messages.ts";
+import { makeResponse } from "../../src/gossip/wire/messages.ts";
+import { requestFrom } from "./conversation.ts";
 import { addressOf, quiet, second, TestNode, v21 } from "./support.ts";
 
-const firstRequest = (nodeId: number) =>
-  makeRequest({
-    kind: "request-first",
-    nodeId,
-    identity: { address: addressOf(nodeId), clusterId: new Uint8Array(16) },
-    stamps: noStamps,
-    delta: [],
-  });
 const response = (nodeId: number) => makeResponse({ kind: "response-first", nodeId });
 
 describe("B.13: the counters of a node", () => {
@@ -21,14 +13,14 @@ describe("B.13: the counters of a node", () => {
     node.environment.settle();
     node.gossip.addInfo("a", new Uint8Array(3), 0);
     node.lastDialled.handler.opened();
-    const incoming = node.accept(firstRequest(3));
+    const incoming = node.accept(requestFrom(3));
     node.lastDialled.handler.received(response(2));
     node.environment.settle();
     const { server } = node.gossip;
     const sum = (messages: readonly { length: number }[]) => messages.reduce((total, { length }) => total + length, 0);
     const outgoing = node.lastDialled.sent;
     expect(server.metrics).toMatchObject({ bytesSent: sum(incoming.sent), infosSent: 1, infosReceived: 0 });
-    expect(server.metrics.bytesReceived).toBe(firstRequest(3).length);
+    expect(server.metrics.bytesReceived).toBe(requestFrom(3).length);
     expect(node.gossip.status().client.connections[0]!.metrics).toMatchObject({
       bytesSent: sum(outgoing),
       bytesReceived: response(2).length,
@@ -36,15 +28,15 @@ describe("B.13: the counters of a node", () => {
     });
     expect(node.gossip.status().server.metrics).toMatchObject({
       bytesSent: sum(incoming.sent) + sum(outgoing),
-      bytesReceived: firstRequest(3).length + response(2).length,
+      bytesReceived: requestFrom(3).length + response(2).length,
       infosSent: 2,
     });
   });
 
   test("refusals count for the node and the server", () => {
     const node = new TestNode({ options: { ...quiet, minPeers: 1 } });
-    node.accept(firstRequest(2));
-    node.accept(firstRequest(3));
+    node.accept(requestFrom(2));
+    node.accept(requestFrom(3));
     expect([node.gossip.server.metrics, node.gossip.status().server.metrics].map((m) => m.connectionsRefused)).toEqual([
       1, 1,
     ]);
@@ -59,7 +51,7 @@ test("the status has peers, ages, limits, and the connections known from gossip-
   node.environment.settle();
   node.lastDialled.handler.opened();
   node.lastDialled.handler.received(response(2));
-  node.accept(firstRequest(3));
+  node.accept(requestFrom(3));
   node.gossip.addInfo("sentinel", new Uint8Array(), 0);
   node.describe(3, addressOf(3));
   node.gossip.addInfo("gossip-clients:3", new Uint8Array(), 0);

@@ -69,11 +69,7 @@ describe("a server", () => {
 
 describe("a client", () => {
   test("L4, S7: its first delta carries all node infos even if the server has them; the next one does not", () => {
-    const node = new TestNode();
-    node.gossip.start([addressOf(2)]);
-    node.environment.settle();
-    const stream = node.lastDialled;
-    stream.handler.opened();
+    const { node, stream } = dialledNode();
     stream.handler.received(responseFrom(2, [nodeInfo(3)], new StampList([[3, 100]])));
     node.environment.settle();
     node.gossip.addInfo("b", zero, 0);

@@ -13,6 +13,7 @@ import {
   arbitraryRequest,
   arbitraryResponse,
   fieldsOf,
+  hex,
   plainInfo,
   plainRequest,
   plainResponse,
@@ -21,7 +22,6 @@ import {
 const clusterId = Uint8Array.from(Buffer.from("00112233445566778899aabbccddeeff", "hex"));
 const address = "127.0.0.1:26257";
 const zero = new Uint8Array(16);
-const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString("hex");
 
 function stampsOf(stamps: Record<number, Stamp>) {
   return new StampList(Object.entries(stamps).map(([nodeId, stamp]) => [Number(nodeId), stamp]));

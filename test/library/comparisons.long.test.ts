@@ -4,20 +4,11 @@ import { describe, expect, test } from "vitest";
 import { compareReports, compareWithBaseline, comparisonInWords, parseScenario, type Report } from "../../src/index.ts";
 import { buildReport } from "../../src/report/run/report.ts";
 import { folderWith, gossipsim, tiny } from "../cli/support.ts";
-import { measure, run } from "../running.ts";
+import { measuredRun } from "../running.ts";
 
 function reportOf(text: string, ...set: string[]): Report {
   const scenario = parseScenario(text, { set });
-  const runs = scenario.seeds.map((seed) => {
-    const measured = measure(scenario);
-    run(scenario, { seed, probes: measured.probes });
-    return {
-      seed,
-      fingerprint: measured.fingerprint(),
-      course: measured.course(),
-      measurements: measured.measurements(),
-    };
-  });
+  const runs = scenario.seeds.map((seed) => measuredRun(scenario, seed));
   return buildReport(scenario, runs);
 }
 

@@ -3,17 +3,16 @@ import { basename } from "node:path";
 import type { Info } from "../../src/gossip/info.ts";
 import type { Request, Response } from "../../src/gossip/wire/messages.ts";
 import { buildReport } from "../../src/report/run/report.ts";
-import { scenarioOfSeed } from "../../src/scenario/overlay/of-seed.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
-import { measure, run } from "../running.ts";
+import { measure, measuredRun, run } from "../running.ts";
+import { parse } from "../scenario/support.ts";
 
 /** A small world with a crash in it, on which the measurements are checked against what a plain record of all events says. */
 export function smallWorld(changes = ""): Scenario {
-  return parseScenario({
-    file: "small.yaml",
-    text: `
+  return parse(
+    `
 name: small
 duration: 20 s
 cluster: { nodes: 7, start: { ids: at-start, dialSelf: true, within: 50 ms } }
@@ -27,10 +26,8 @@ workload:
 faults:
   - { at: 8 s, crash: [5, 6], restart: 3 s }
 ${changes}`,
-    read: () => {
-      throw new Error("no such file");
-    },
-  });
+    { file: "small.yaml" },
+  );
 }
 
 export interface Recorded {
@@ -81,11 +78,7 @@ export function scenarioOf(fields: object, files: Record<string, string> = {}): 
 /** The report of a scenario, over all its seeds. */
 export function reportOf(fields: object, files: Record<string, string> = {}) {
   const scenario = scenarioOf(fields, files);
-  const runs = scenario.seeds.map((seed) => {
-    const { probes, measurements, fingerprint, course } = measure(scenarioOfSeed(scenario, seed));
-    run(scenario, { seed, probes });
-    return { seed, fingerprint: fingerprint(), course: course(), measurements: measurements() };
-  });
+  const runs = scenario.seeds.map((seed) => measuredRun(scenario, seed));
   const report = buildReport(scenario, runs);
   return { ...report, ...report.runs[0]! };
 }

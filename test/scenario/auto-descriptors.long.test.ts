@@ -96,21 +96,17 @@ test("with `descriptors: auto`, the user's times and steady bytes are within 2 %
   expect(omitted).toBeGreaterThan(sample.length / 3);
 });
 
+function oneUpdate(cluster: [string, number], latency: string, from: number, seed = sampleSeed) {
+  const workload = `key: a, from: ${from}, size: 1 KiB`;
+  return { cluster, preset: "cockroach-25.4", latency, network: "", workload, fault: "", seed };
+}
+
 test.each([
   ["line", 257, "5 ms", 128],
   ["line", 257, "5 ms", 1],
   ["ring", 512, "5 ms", 1],
 ])("one update may travel among the descriptors of a %s of %i nodes at %s", (overlay, nodes, latency, from) => {
-  const workload = `key: a, from: ${from}, size: 1 KiB`;
-  const world = {
-    cluster: [overlay, nodes],
-    preset: "cockroach-25.4",
-    latency,
-    network: "",
-    workload,
-    fault: "",
-    seed: sampleSeed,
-  };
+  const world = oneUpdate([overlay, nodes], latency, from);
   const [auto, full] = ["auto", true].map((descriptors) => simulate(scenarioOf(world, 200, descriptors)).metrics);
   expect([auto["membership.time"], full["membership.time"] > 1e9]).toEqual([null, true]);
   for (const name of compared) expect(Math.abs(auto[name] - full[name]), name).toBeLessThanOrEqual(0.02 * full[name]);
@@ -126,16 +122,7 @@ test.each([
 ])(
   "`auto` waits until the busiest node of a %s of %i nodes at %s has worked off its descriptors",
   (overlay, nodes, latency) => {
-    const workload = "key: a, from: 7, size: 1 KiB";
-    const world = {
-      cluster: [overlay, nodes],
-      preset: "cockroach-25.4",
-      latency,
-      network: "",
-      workload,
-      fault: "",
-      seed: sampleSeed,
-    };
+    const world = oneUpdate([overlay, nodes], latency, 7);
     const at = Math.ceil(descriptorsMatterUntil(scenarioOf(world, 0, true)) / 1e6);
     const [auto, full] = ["auto", true].map((descriptors) => simulate(scenarioOf(world, at, descriptors)).metrics);
     expect([auto["membership.time"], full["membership.time"] < at * 1e6]).toEqual([null, true]);
@@ -146,15 +133,7 @@ test.each([
 test.each([473774, sampleSeed])(
   "`auto` gives a wide tree the times that it has with descriptors, with seed %i",
   (seed) => {
-    const world = {
-      cluster: ["{ kind: tree, children: 100 }", 300],
-      preset: "cockroach-25.4",
-      latency: "0.2 ms",
-      network: "",
-      workload: "key: a, from: 7, size: 1 KiB",
-      fault: "",
-      seed,
-    };
+    const world = oneUpdate(["{ kind: tree, children: 100 }", 300], "0.2 ms", 7, seed);
     const [auto, full] = ["auto", true].map((descriptors) => simulate(scenarioOf(world, 2000, descriptors)).metrics);
     for (const name of compared) expect(Math.abs(auto[name] - full[name]), name).toBeLessThanOrEqual(0.02 * full[name]);
   },

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { parse as parseYaml, stringify } from "yaml";
 import { reportFailure } from "../../src/runner/terminal/report-failure.ts";
-import { parse, refusal } from "./support.ts";
+import { errorOf, parse, refusal } from "./support.ts";
 
 const base = { name: "x", duration: "20 s", cluster: { nodes: 9 }, network: { sites: { latency: "1 ms" } } };
 const withBase = (text: string) => ({ ...base, ...parseYaml(text) });
@@ -13,11 +13,8 @@ test.each([
   ["network: { sites: [a, b], latency: 5 ms }", "latency"],
 ])("the command line prints only errors, each with its place: %s", (guess, field) => {
   let printed = "";
-  try {
-    parse(stringify(withBase(guess)));
-  } catch (error) {
-    reportFailure(error, { what: null, command: "" }, { err: (text) => (printed += text) });
-  }
+  const error = errorOf(() => parse(stringify(withBase(guess))));
+  reportFailure(error, { what: null, command: "" }, { err: (text) => (printed += text) });
   expect(printed).toMatch(/^(?:gossipsim: \S+:\d+:\d+: .*\n)+$/);
   expect(printed).toContain(field);
 });

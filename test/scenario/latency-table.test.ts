@@ -1,9 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { ScenarioError } from "../../src/scenario/scenario-error.ts";
 import type { LatencyTableOptions } from "../../src/scenario/sites/latencies/cells.ts";
 import { parseLatencyTable } from "../../src/scenario/sites/latency-table.ts";
-import { parse } from "./support.ts";
+import { errorOf, parse } from "./support.ts";
 
 const byDefault = { within: 100_000 } as const;
 
@@ -17,15 +16,7 @@ function read(text: string, options: Partial<LatencyTableOptions> = {}) {
   };
 }
 
-function refused(text: string, options: Partial<LatencyTableOptions> = {}): readonly string[] {
-  try {
-    read(text, options);
-  } catch (error) {
-    if (error instanceof ScenarioError) return error.lines;
-    throw error;
-  }
-  throw new Error("was accepted");
-}
+const refused = (text: string, options: Partial<LatencyTableOptions> = {}) => errorOf(() => read(text, options)).lines;
 
 /** One way, of the round trips 5.6, 68.2 … below. */
 const three = [

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
-import { base, parse, refusal } from "./support.ts";
+import { base, errorOf, parse, refusal } from "./support.ts";
 
 describe("extends", () => {
   const files = { "scenarios/base.yaml": base };
@@ -158,12 +158,8 @@ describe("--set", () => {
   });
 
   test("mistakes refer to the whole assignment", () => {
-    try {
-      parse(text, { overrides: ["seed=x"] });
-      expect.unreachable();
-    } catch (error) {
-      expect(error).toMatchObject({ name: "ScenarioError", file: "--set seed=x", line: 0, column: 0 });
-    }
+    const error = errorOf(() => parse(text, { overrides: ["seed=x"] }));
+    expect(error).toMatchObject({ name: "ScenarioError", file: "--set seed=x", line: 0, column: 0 });
   });
 });
 

@@ -8,14 +8,10 @@ const source = (overlay: string, more = "", overrides: string[] = []) => ({
   read: () => "",
   overrides,
 });
-const overlayOf = (overlay: string, ...set: string[]) =>
-  parseScenario(
-    source(
-      overlay,
-      "",
-      set.map((one) => `cluster.overlay${one}`),
-    ),
-  ).cluster.overlay;
+function overlayOf(overlay: string, ...set: string[]) {
+  const overrides = set.map((one) => `cluster.overlay${one}`);
+  return parseScenario(source(overlay, "", overrides)).cluster.overlay;
+}
 
 test.each([
   ["random", [".degree=3"], "{ kind: random, degree: 3 }"],

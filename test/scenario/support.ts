@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
@@ -18,16 +19,19 @@ export function parse(text: string, { files = {}, overrides = [], file = "scenar
   return parseScenario({ file, text, read, overrides });
 }
 
-/** The one line with which `text` is refused. */
-export function refusal(text: string, given: Given = {}): string {
+/** The error with which `read` refuses its input. */
+export function errorOf(read: () => unknown): ScenarioError {
   try {
-    parse(text, given);
+    read();
   } catch (error) {
-    if (error instanceof ScenarioError) return error.message;
+    if (error instanceof ScenarioError) return error;
     throw error;
   }
   throw new Error("was accepted");
 }
+
+/** The one line with which `text` is refused. */
+export const refusal = (text: string, given: Given = {}) => errorOf(() => parse(text, given)).message;
 
 /** Ten lines, the least with which every field has something to stand beside; two sites, three groups of three nodes. */
 export const base = `name: base
@@ -44,4 +48,10 @@ network:
 /** For comparing scenarios that differ only in which defaults they spell out. */
 export function resolvedValues({ writtenFields: _, ...values }: Scenario): Scenario {
   return values;
+}
+
+/** A scenario on the disk, with the files that it names. */
+export function parseFile(file: string, overrides: readonly string[] = []): Scenario {
+  const read = (path: string) => readFileSync(path, "utf8");
+  return parseScenario({ file, text: read(file), read, overrides });
 }

@@ -1,9 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { valueTitle } from "../../src/report/setting-words.ts";
 import { printScenario } from "../../src/scenario/print.ts";
-import { ScenarioError } from "../../src/scenario/scenario-error.ts";
 import { readStudy, type Study } from "../../src/scenario/sweep/study.ts";
-import { base, refusal, resolvedValues } from "./support.ts";
+import { base, errorOf, refusal, resolvedValues } from "./support.ts";
 
 function study(sweep: string, { file = "scenarios/x.yaml", files = {} as Record<string, string> } = {}): Study {
   const read = (path: string): string => files[path] ?? expect.fail(`read ${path}`);
@@ -256,13 +255,8 @@ sweep: { protocol.maxHops: { from: 1, to: 100, values: 100 }, protocol.minPeers:
 });
 
 /** What is said of a sweep, or of the first of its points that is wrong. */
-function messageOf(sweep: string): string {
-  try {
+const messageOf = (sweep: string) =>
+  errorOf(() => {
     const { sweep: read, scenarioAt } = study(`${sweep}\n`);
     for (const point of read.points.keys()) scenarioAt(point);
-  } catch (error) {
-    if (error instanceof ScenarioError) return error.message;
-    throw error;
-  }
-  throw new Error(`accepted: ${sweep}`);
-}
+  }).message;

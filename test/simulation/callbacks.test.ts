@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { measure, run } from "../running.ts";
+import { measuredRun, run } from "../running.ts";
 import { millisecond, Recorder, scenario, second } from "./support.ts";
 
 /** Node 1 publishes ten infos a second for 10 s, for which every node has a callback. */
@@ -9,12 +9,8 @@ const parts = {
   workload: ["{ key: sentinel, from: 1, size: 9 B }", '{ key: "load:{node}", from: 1, every: 100 ms, size: 9 B }'],
 };
 
-const measured = (host: string, protocol = "", faults: string[] = []) => {
-  const world = scenario({ ...parts, host, protocol, faults });
-  const measuring = measure(world);
-  run(world, { seed: 1, probes: measuring.probes });
-  return measuring.measurements();
-};
+const measured = (host: string, protocol = "", faults: string[] = []) =>
+  measuredRun(scenario({ ...parts, host, protocol, faults })).measurements;
 
 describe("host.callbacks", () => {
   test("do not change messages if each has its own worker", () => {

@@ -1,12 +1,11 @@
-import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { fingerprint } from "../../src/measure/events/fingerprint.ts";
 import { buildReport, serializeReport } from "../../src/report/run/report.ts";
-import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
-import { measure, run } from "../running.ts";
+import { measuredRun, run } from "../running.ts";
+import { parseFile } from "../scenario/support.ts";
 import { isRelease } from "../tier.ts";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "../..");
@@ -29,21 +28,11 @@ const cases: readonly [name: string, overrides: readonly string[]][] = [
   ["reference/in-phase-9", ["duration=3 s", "network.transport={ kind: grpc-tls, compression: snappy }"]],
 ];
 
-function load(name: string, overrides: readonly string[]): Scenario {
-  const file = join(root, "scenarios", `${name}.yaml`);
-  return parseScenario({
-    file,
-    text: readFileSync(file, "utf8"),
-    read: (path) => readFileSync(path, "utf8"),
-    overrides,
-  });
-}
+const load = (name: string, overrides: readonly string[]) =>
+  parseFile(join(root, "scenarios", `${name}.yaml`), overrides);
 
 function report(scenario: Scenario, seed: number, wire: "counted" | "encoded"): { text: string; fingerprint: string } {
-  const measured = measure(scenario);
-  run(scenario, { seed, probes: measured.probes, wire });
-  const taken = { fingerprint: measured.fingerprint(), course: measured.course() };
-  const one = { seed, ...taken, measurements: measured.measurements() };
+  const one = measuredRun(scenario, seed, wire);
   return { text: serializeReport(buildReport(scenario, [one])), fingerprint: one.fingerprint };
 }
 

@@ -1,73 +1,14 @@
 import { describe, expect, test } from "vitest";
-import type { ConnectionEvent } from "../../src/gossip/environment.ts";
-import type { Info } from "../../src/gossip/info.ts";
 import { formatSettings } from "../../src/report/run/summary/settings.ts";
-import type { FaultEffect } from "../../src/simulation/faults/fault-effect.ts";
 import { byDegree } from "../../src/simulation/faults/faults.ts";
-import type { Probe } from "../../src/simulation/trace.ts";
 import { reportOf, scenarioOf } from "../measure/support.ts";
-import { measure, run } from "../running.ts";
-import { millisecond, type ScenarioParts, scenario, second } from "./support.ts";
+import { measuredRun } from "../running.ts";
+import { millisecond, type Recorder, record, type ScenarioParts, scenario, second } from "./support.ts";
 
-interface Told {
-  readonly time: number;
-  readonly node: number;
-}
-
-/** All that a test may ask of a run. */
-class Log implements Probe {
-  readonly ups: Told[] = [];
-  readonly downs: Told[] = [];
-  readonly stores: (Told & { readonly info: Info })[] = [];
-  readonly sent: (Told & { readonly to: number })[] = [];
-  readonly received: (Told & { readonly from: number })[] = [];
-  readonly connections: (Told & { readonly event: ConnectionEvent })[] = [];
-  readonly faults: { readonly time: number; readonly effect: FaultEffect; readonly active: boolean }[] = [];
-  readonly faultTimes: number[] = [];
-  endTime = 0;
-
-  nodeUp(time: number, node: number): void {
-    this.ups.push({ time, node });
-  }
-  nodeDown(time: number, node: number): void {
-    this.downs.push({ time, node });
-  }
-  stored(time: number, node: number, info: Info): void {
-    this.stores.push({ time, node, info });
-  }
-  messageSent(time: number, node: number, _: unknown, to: number): void {
-    this.sent.push({ time, node, to });
-  }
-  messageReceived(time: number, node: number, _: unknown, from: number): void {
-    this.received.push({ time, node, from });
-  }
-  connection(time: number, node: number, event: ConnectionEvent): void {
-    this.connections.push({ time, node, event });
-  }
-  fault(time: number, effect: FaultEffect, active: boolean): void {
-    this.faults.push({ time, effect, active });
-    if (active) this.faultTimes.push(time);
-  }
-  ended(time: number): void {
-    this.endTime = time;
-  }
-
-  hungUp(from: number): { time: number; node: number; reason: string }[] {
-    return this.connections.flatMap(({ time, node, event }) =>
-      event.type === "hung-up" && time >= from ? [{ time, node, reason: event.reason }] : [],
-    );
-  }
-
-  published(key: string): number[] {
-    return this.stores.filter(({ info }) => info.key === key && info.peerId === 0).map(({ time }) => time);
-  }
-}
-
-function logOf(parts: ScenarioParts, seed = 1): Log {
-  const log = new Log();
-  run(scenario(parts), { seed, probes: [log] });
-  return log;
-}
+const hungUp = (log: Recorder, from: number) =>
+  log
+    .events("hung-up")
+    .flatMap(({ time, node, event }) => (time >= from ? [{ time, node, reason: event.reason }] : []));
 
 /** With it, connected nodes look for no others (Q1). */
 const sentinel = "{ key: sentinel, from: 1, size: 16 B }";
@@ -78,15 +19,14 @@ const ticking = (node: number) => `{ key: "tick:${node}", from: ${node}, every: 
 describe("partitions", () => {
   test("one-way: messages from one side are lost, and the other stalls for lack of acknowledgements", () => {
     const faults = ["{ at: 5 s, for: 3 s, partition: { from: 2, to: 1 } }"];
-    const log = logOf({ nodes: 2, duration: "20 s", faults, workload: [sentinel, ticking(1), ticking(2)] });
+    const log = record({ nodes: 2, duration: "20 s", faults, workload: [sentinel, ticking(1), ticking(2)] });
     const during = within(5 * second, 8 * second);
-    const heard = (node: number, from: number) =>
-      log.received.filter((event) => event.node === node && event.from === from && during(event)).length;
-    expect(heard(1, 2)).toBe(0);
-    expect(heard(2, 1)).toBe(1);
-    expect(log.hungUp(5 * second)).toEqual([]);
+    const heard = (node: number) => log.received.filter((event) => event.node === node && during(event)).length;
+    expect(heard(1)).toBe(0);
+    expect(heard(2)).toBe(1);
+    expect(hungUp(log, 5 * second)).toEqual([]);
     expect(
-      log.stores.filter(({ node, info }) => node === 1 && info.key === "tick:2").map(({ time }) => time),
+      log.infos.filter(({ node, info }) => node === 1 && info.key === "tick:2").map(({ time }) => time),
     ).toContainEqual(expect.closeTo(9 * second, -8));
   });
 
@@ -99,7 +39,7 @@ describe("partitions", () => {
     ];
     const first = { kind: "partition", sides: [[1], [2]] };
     const other = { kind: "partition", sides: [[1], [3]] };
-    expect(logOf({ duration: "10 s", faults }).faults).toEqual([
+    expect(record({ duration: "10 s", faults }).faults).toEqual([
       { time: second, effect: first, active: true },
       { time: 2 * second, effect: other, active: true },
       { time: 3 * second, effect: first, active: false },
@@ -109,7 +49,7 @@ describe("partitions", () => {
 
   test("can be repeated before they end, and each one heals by itself", () => {
     const faults = ["{ at: 1 s, for: 3 s, partition: [[1], [2]], every: 2 s, times: 2 }"];
-    const log = logOf({ nodes: 2, duration: "10 s", faults, workload: [ticking(1)] });
+    const log = record({ nodes: 2, duration: "10 s", faults, workload: [ticking(1)] });
     const arrivals = log.received.filter(
       ({ node, time }) => node === 2 && within(second + 2 * millisecond, 6 * second)({ time }),
     );
@@ -120,7 +60,7 @@ describe("partitions", () => {
 
 describe("a pause", () => {
   const paused = (span: string) =>
-    logOf({
+    record({
       duration: "30 s",
       faults: [`{ at: 5.5 s, for: ${span}, pause: 2 }`],
       workload: [sentinel, ticking(1), ticking(2)],
@@ -131,16 +71,12 @@ describe("a pause", () => {
     const during = within(5.5 * second + 1, 7.5 * second);
     expect(log.sent.filter(({ node }) => node === 2).filter(during)).toEqual([]);
     expect(log.received.filter(({ node }) => node === 2).filter(during)).toEqual([]);
-    expect(log.hungUp(5 * second)).toEqual([]);
+    expect(hungUp(log, 5 * second)).toEqual([]);
     expect(log.downs).toEqual([]);
-    expect(
-      log
-        .published("tick:2")
-        .map((time) => Math.round(time / (second / 10)) / 10)
-        .slice(5, 8),
-    ).toEqual([5, 7.5, 8]);
+    const published = log.infos.filter(({ info }) => info.key === "tick:2" && info.peerId === 0).slice(5, 8);
+    expect(published.map(({ time }) => Math.round(time / (second / 10)) / 10)).toEqual([5, 7.5, 8]);
     // All that node 1 said meanwhile.
-    const ticks = log.stores.filter(({ node, info }) => node === 2 && info.key === "tick:1");
+    const ticks = log.infos.filter(({ node, info }) => node === 2 && info.key === "tick:1");
     expect(ticks.filter(within(7.5 * second, 7.6 * second)).length).toBe(2);
   });
 
@@ -153,9 +89,7 @@ describe("a pause", () => {
     expect(noticed[0]!.time).toBeLessThan(14.6 * second);
     expect(ends.filter(({ node }) => node === 2).filter(within(5.5 * second, 17.5 * second))).toEqual([]);
     expect(log.ups.filter(({ node }) => node === 2)).toHaveLength(1);
-    const ticks = log.stores.filter(
-      ({ node, info, time }) => node === 1 && info.key === "tick:2" && time > 18 * second,
-    );
+    const ticks = log.infos.filter(({ node, info, time }) => node === 1 && info.key === "tick:2" && time > 18 * second);
     expect(ticks.length).toBeGreaterThan(5);
   });
 });
@@ -164,24 +98,24 @@ describe("crashes and stops", () => {
   test("a crashed node that keeps its memory notices its lost connections when it returns, and still has infos that no other node has", () => {
     const faults = ["{ at: 2 s, crash: 1, restart: 4 s, memory: kept }", "{ at: 2 s, crash: 2, restart: 1 s }"];
     const workload = ["{ key: old, from: 1, at: 1 s, size: 8 B }"];
-    const log = logOf({ nodes: 2, duration: "20 s", faults, workload });
+    const log = record({ nodes: 2, duration: "20 s", faults, workload });
     expect(log.downs.map(({ node }) => node)).toEqual([2]);
     expect(log.sent.filter(({ node }) => node === 1).filter(within(2 * second + 1, 6 * second))).toEqual([]);
-    const again = log.stores.filter(({ node, info, time }) => node === 2 && info.key === "old" && time > 2 * second);
+    const again = log.infos.filter(({ node, info, time }) => node === 2 && info.key === "old" && time > 2 * second);
     expect(again.length).toBe(1);
     expect(again[0]!.time).toBeGreaterThan(6 * second);
   });
 
   test("the same holds for a stopped node that keeps its memory", () => {
     const faults = ["{ at: 3 s, stop: 1, restart: 2 s, memory: kept }"];
-    const log = logOf({ nodes: 2, join: "line", duration: "8 s", faults, workload: [sentinel] });
+    const log = record({ nodes: 2, join: "line", duration: "8 s", faults, workload: [sentinel] });
     const left = log.connections.filter(({ event: { type } }) => type === "left");
     expect(left[0]).toEqual({ time: 5 * second, node: 1, event: { type: "left", peerId: 2 } });
   });
 
   test("B.14, L6: a stop closes streams gracefully, and a crash resets them", () => {
     const reasons = (kind: string) => {
-      const log = logOf({
+      const log = record({
         nodes: 2,
         join: "line",
         duration: "6 s",
@@ -189,7 +123,7 @@ describe("crashes and stops", () => {
         workload: [sentinel],
       });
       expect(log.downs).toEqual([{ time: 3 * second, node: 1 }]);
-      return log.hungUp(3 * second)[0];
+      return hungUp(log, 3 * second)[0];
     };
     expect(reasons("stop")).toEqual({ time: 3 * second + millisecond, node: 2, reason: "closed by the server" });
     expect(reasons("crash")).toEqual({ time: 3 * second + millisecond, node: 2, reason: "connection reset" });
@@ -197,17 +131,17 @@ describe("crashes and stops", () => {
 
   test("B.12: a node publishes that it is draining before it stops", () => {
     const faults = ["{ at: 3 s, stop: 2, drain: 1 s, restart: 1 s }"];
-    const log = logOf({ duration: "8 s", faults, workload: ["{ use: cockroach-2.1 }"] });
+    const log = record({ duration: "8 s", faults, workload: ["{ use: cockroach-2.1 }"] });
     expect(log.downs).toEqual([{ time: 4 * second, node: 2 }]);
     expect(log.ups.at(-1)).toEqual({ time: 5 * second, node: 2 });
-    const heard = log.stores.filter(({ node, info }) => node === 1 && info.key === "distsql-draining:2");
+    const heard = log.infos.filter(({ node, info }) => node === 1 && info.key === "distsql-draining:2");
     expect(heard.filter(within(3 * second, 3.1 * second))).toHaveLength(1);
   });
 
   test("a killed process is noticed immediately, a machine without power by its silence", () => {
     const noticed = (fault: string) => {
       const faults = [`{ at: 10 s, ${fault}: 2, restart: 20 s }`];
-      const log = logOf({ nodes: 2, duration: "40 s", faults, workload: [sentinel] });
+      const log = record({ nodes: 2, duration: "40 s", faults, workload: [sentinel] });
       const ends = log.connections.filter(({ node, time, event }) => {
         return node === 1 && time >= 10 * second && (event.type === "left" || event.type === "hung-up");
       });
@@ -221,7 +155,7 @@ describe("crashes and stops", () => {
 
   test("nodes can be restarted one after the other", () => {
     const faults = ["{ at: 2 s, stop: all, each: 3 s, restart: 1 s }"];
-    const log = logOf({ duration: "20 s", faults });
+    const log = record({ duration: "20 s", faults });
     expect(log.downs).toEqual([1, 2, 3].map((node) => ({ time: (2 + 3 * (node - 1)) * second, node })));
     expect(log.ups.slice(3)).toEqual([1, 2, 3].map((node) => ({ time: (3 + 3 * (node - 1)) * second, node })));
   });
@@ -232,7 +166,7 @@ describe("crashes and stops", () => {
       "{ at: 3 s, stop: [2, 3], restart: 6 s }",
       "{ at: 4 s, pause: 2, for: 8 s }",
     ];
-    const log = logOf({ duration: "20 s", faults });
+    const log = record({ duration: "20 s", faults });
     expect(log.downs.filter(({ node }) => node === 2)).toEqual([{ time: 2 * second, node: 2 }]);
     expect(log.ups.filter(({ node }) => node === 2).at(-1)).toEqual({ time: 9 * second, node: 2 });
     const sent = log.sent.filter(({ node, time }) => node === 2 && time > 2 * second);
@@ -240,20 +174,20 @@ describe("crashes and stops", () => {
   });
 
   test("a node that is down at its start time starts afterwards", () => {
-    const log = logOf({ faults: ["{ at: 0 s, crash: 3, restart: 2 s }"], within: "100 ms" });
+    const log = record({ faults: ["{ at: 0 s, crash: 3, restart: 2 s }"], within: "100 ms" });
     expect(log.ups.filter(({ node }) => node === 3)).toEqual([{ time: 2 * second, node: 3 }]);
   });
 });
 
 test("churn leaves `keep` of its nodes up", () => {
   const faults = ["{ at: 100 ms, churn: { every: 10 ms, down: 9 s, nodes: [1, 2, 3], keep: 2 } }"];
-  expect(logOf({ nodes: 4, duration: "1 s", faults }).downs).toHaveLength(1);
+  expect(record({ nodes: 4, duration: "1 s", faults }).downs).toHaveLength(1);
 });
 
 test("a slow node takes longer by the given factor until the fault ends", () => {
   const faults = ["{ at: 3 s, for: 3 s, slow: { node: 2, factor: x100 } }"];
   const host = "{ processing: { message: 1 ms, info: 0 us } }";
-  const log = logOf({
+  const log = record({
     nodes: 2,
     join: "line",
     protocol: "clientsInterval: off",
@@ -264,7 +198,7 @@ test("a slow node takes longer by the given factor until the fault ends", () => 
   });
   /** From the moment at which node 1 has published. */
   const took = (tick: number) =>
-    log.stores.find(({ node, info, time }) => node === 2 && info.key === "tick:1" && time > tick * second)!.time -
+    log.infos.find(({ node, info, time }) => node === 2 && info.key === "tick:1" && time > tick * second)!.time -
     tick * second;
   // Node 1 sends, 1 ms; 1 ms on the way; node 2 takes it in.
   expect(took(2)).toBe(3 * millisecond);
@@ -274,8 +208,8 @@ test("a slow node takes longer by the given factor until the fault ends", () => 
 
 describe("clocks", () => {
   const stamps = (fault: string) => {
-    const log = logOf({ nodes: 2, duration: "10 s", faults: [fault], workload: [ticking(2)] });
-    const own = log.stores.filter(({ node, info }) => node === 2 && info.key === "tick:2" && info.peerId === 0);
+    const log = record({ nodes: 2, duration: "10 s", faults: [fault], workload: [ticking(2)] });
+    const own = log.infos.filter(({ node, info }) => node === 2 && info.key === "tick:2" && info.peerId === 0);
     return own.map(({ time, info }) => ({ time, stamp: Number(info.value.time) }));
   };
 
@@ -304,7 +238,7 @@ describe("clocks", () => {
     const faults = ["{ at: 3 s, clock: { node: 2, offset: 2 s } }", "{ at: 4.5 s, crash: 3, restart: 100 ms }"];
     const chain = { nodes: 3, join: "line", duration: "10 s", workload, within: "0 s" };
     const reached = (parts: ScenarioParts) =>
-      logOf(parts).stores.filter(({ node, info }) => node === 3 && info.key === "short").length;
+      record(parts).infos.filter(({ node, info }) => node === 3 && info.key === "short").length;
     expect(reached({ ...chain, faults: [faults[1]!] })).toBe(2);
     expect(reached({ ...chain, faults })).toBe(0);
   });
@@ -312,7 +246,9 @@ describe("clocks", () => {
 
 describe("times", () => {
   const times = (when: string, seed = 1) =>
-    logOf({ duration: "60 s", faults: [`{ ${when}, crash: 2, restart: 1 s }`] }, seed).downs.map(({ time }) => time);
+    record({ duration: "60 s", faults: [`{ ${when}, crash: 2, restart: 1 s }`] }, { seed }).downs.map(
+      ({ time }) => time,
+    );
 
   test("can be random within bounds", { tags: "slow" }, () => {
     const drawn = [1, 2, 3, 4, 5, 6].map((seed) => times("at: { random: [10 s, 20 s] }", seed)[0]!);
@@ -333,7 +269,7 @@ describe("times", () => {
 
 test("a run that stops at complete membership waits for all faults to end", { tags: "slow" }, () => {
   const parts = { duration: "100 s", stop: "{ when: membership, settle: 1 s }" };
-  const endOf = (...faults: string[]) => logOf({ ...parts, faults }).endTime / second;
+  const endOf = (...faults: string[]) => record({ ...parts, faults }).endTime / second;
   expect(endOf("{ at: 10 s, for: 20 s, slow: { node: 1, factor: x2 } }")).toBe(31);
   expect(endOf("{ at: 10 s, for: 20 s, clock: { node: 1, offset: 1 ms } }")).toBe(31);
   expect(endOf("{ at: 10 s, every: 5 s, times: 3, pause: 1, for: 1 s }")).toBe(22);
@@ -353,10 +289,7 @@ test("faults that are still active at the end are in the measurements", () => {
     "{ at: 1 s, slow: { node: 3, factor: x3 } }",
     "{ at: 1 s, for: 1 s, slow: { node: 3, factor: x3 } }",
   ];
-  const given = scenario({ faults });
-  const measured = measure(given);
-  run(given, { seed: 1, probes: measured.probes });
-  const open = measured.measurements().faults.filter(({ to }) => to === null);
+  const open = measuredRun(scenario({ faults })).measurements.faults.filter(({ to }) => to === null);
   expect([...new Set(open.map(({ words }) => words))]).toEqual([
     "partition one way, node 1 to nodes 2–3",
     "pause of nodes 2–3",

@@ -3,12 +3,12 @@ import type { ConnectionEvent } from "../../src/gossip/environment.ts";
 import type { Info } from "../../src/gossip/info.ts";
 import type { Request, Response } from "../../src/gossip/wire/messages.ts";
 import type { MessageParts, TransportComponent } from "../../src/network/observer.ts";
-import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import type { FaultEffect } from "../../src/simulation/faults/fault-effect.ts";
 import type { RunOptions } from "../../src/simulation/run.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
 import { run } from "../running.ts";
+import { parse } from "../scenario/support.ts";
 
 export const second = 1_000_000_000;
 export const millisecond = 1_000_000;
@@ -55,10 +55,7 @@ export function scenario(parts: ScenarioParts = {}): Scenario {
     "faults:",
     ...faults.map((fault) => `  - ${fault}`),
   ].filter((line) => !(line === "faults:" && faults.length === 0));
-  const read = (path: string): string => {
-    throw new Error(`no file ${path}`);
-  };
-  return parseScenario({ file: "test.yaml", text: lines.join("\n"), read, overrides: [] });
+  return parse(lines.join("\n"), { file: "test.yaml" });
 }
 
 export interface Happening {
@@ -74,6 +71,8 @@ export interface Connected extends Happening {
 
 /** Keeps all that happens in a run. */
 export class Recorder implements Probe {
+  readonly ups: Happening[] = [];
+  readonly downs: Happening[] = [];
   readonly sent: Sent[] = [];
   readonly received: Sent[] = [];
   readonly connections: Connected[] = [];
@@ -94,6 +93,14 @@ export class Recorder implements Probe {
   endTime = 0;
   callbacks = 0;
   readonly #hash = createHash("sha256");
+
+  nodeUp(time: number, node: number): void {
+    this.ups.push({ time, node });
+  }
+
+  nodeDown(time: number, node: number): void {
+    this.downs.push({ time, node });
+  }
 
   messageSent(time: number, node: number, message: Request | Response): void {
     this.sent.push({ time, node, message });

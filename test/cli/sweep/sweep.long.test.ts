@@ -1,13 +1,12 @@
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { UserError } from "../../../src/kernel/user-error.ts";
 import { nameWithUnit } from "../../../src/report/tables/table.ts";
 import { Interrupt } from "../../../src/runner/terminal/exit-code.ts";
-import { createInlineSimulator } from "../../../src/runner/threads/inline-simulator.ts";
 import type { Simulator } from "../../../src/runner/threads/simulator.ts";
 import { metricByName } from "../../../src/scenario/metrics/catalog.ts";
-import { folderWith, gossipsim, tiny } from "../support.ts";
+import { folderWith, gossipsim, inline, read, simulatorWith, tiny } from "../support.ts";
 
 const study = `${tiny}seeds: 2
 sweep:
@@ -22,7 +21,6 @@ const sweep = (folder: string, args: readonly string[] = [], overrides: Paramete
     createSimulator: watched().createSimulator,
     ...overrides,
   });
-const read = (folder: string, file: string) => readFileSync(join(folder, file), "utf8");
 const journal = "reports/tiny-sweep.journal";
 const files = ["report.html", "summary.md", "sweep.csv", "sweep.json"];
 const report = (folder: string, out = "reports") =>
@@ -30,7 +28,6 @@ const report = (folder: string, out = "reports") =>
 
 /** A simulator that counts its runs, and does something before each. Those repeated for pages are left out. */
 function watched(before: (seed: number, nodes: number, runs: number) => void = () => {}) {
-  const inline = createInlineSimulator();
   let runs = 0;
   const simulator: Simulator = {
     ...inline,
@@ -98,8 +95,7 @@ to do                     12 runs, about 1 s on 1 thread
   });
 
   test("--dry-run estimates a long sweep in minutes", async () => {
-    const createSimulator = async (): Promise<Simulator> => ({
-      ...createInlineSimulator(),
+    const createSimulator = simulatorWith({
       estimate: async () => ({ milliseconds: 90_000, found: "extrapolated" }),
     });
     const { out } = await sweep(withStudy(), ["--dry-run", "-j", "2"], { createSimulator });

@@ -11,11 +11,11 @@ import { Network } from "../../../src/network/network.ts";
 import { across } from "../../../src/network/rules/link-selector.ts";
 import type { Rule } from "../../../src/network/rules/rules.ts";
 import { overheadOf } from "../../../src/network/tcp/overhead.ts";
-import { parseScenario } from "../../../src/scenario/parse.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { SingleCore } from "../../../src/simulation/processor.ts";
 import { ArrivalOrder } from "../../../src/simulation/run-queue.ts";
 import type { Trace } from "../../../src/simulation/trace.ts";
+import { parse } from "../../scenario/support.ts";
 import { BareProcess } from "../../simulation/bare-process.ts";
 import { descriptor } from "../support.ts";
 
@@ -199,10 +199,7 @@ cluster: { nodes: 1 }
 network: { sites: { latency: 1 ms } }
 host: { processing: { message: 0, info: 0, stream: 0 }, receiverFirst: 0 %, persistAddresses: false }
 protocol: { jitter: 0 % }`;
-  const read = (path: string): string => {
-    throw new Error(`no file ${path}`);
-  };
-  return parseScenario({ file: "story", text, read, overrides });
+  return parse(text, { file: "story", overrides });
 }
 
 /** 16 bytes that begin with the name; all zero while unknown. */

@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { formatUnsteady } from "../../../src/measure/bytes/steady.ts";
 import { rateWarnings } from "../../../src/report/run/causes/unfinished.ts";
 import { reportOf } from "../support.ts";
 
@@ -34,13 +33,6 @@ describe("the hint beside a rate that is not steady", () => {
     const measure = { bin: "1 s", from: "10 s", to: "12 s" };
     expect(hintOf({ measure, duration: "20 s" })).toMatch(/; measure up to 20 s$/);
     expect(hintOf({ measure, duration: "15 s" })).toMatch(/; measure up to 20 s and use `duration: 20 s`$/);
-  });
-
-  test("asks for a longer run where the later fault would not fit", () => {
-    const adviceFor = (duration: number) =>
-      formatUnsteady({ reason: "", needs: 20e9 }, { stop: null, duration }, "fault");
-    expect(adviceFor(60e9)).toMatch(/first fault to 20 s or later$/);
-    expect(adviceFor(20e9)).toMatch(/first fault to 20 s or later, in a longer run$/);
   });
 });
 

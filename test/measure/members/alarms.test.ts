@@ -1,12 +1,11 @@
 import { expect, test } from "vitest";
 import { ViewsProbe } from "../../../src/measure/members/views.ts";
+import { startAcquainted } from "../rig.ts";
 
 /** Four nodes that see each other alive. */
 function cluster() {
   const probe = new ViewsProbe(4);
-  const all = [1, 2, 3, 4];
-  for (const node of all) probe.nodeUp(0, node);
-  for (const node of all) for (const peer of all) probe.viewChanged(0, node, peer, "alive");
+  startAcquainted(probe, 4);
   return probe;
 }
 

@@ -25,11 +25,12 @@ const floodReport = (fields: object) =>
 
 const linkDown = (a: number, b: number, at: string, more = {}) => ({ at, linkDown: { between: [a, b] }, ...more });
 
+const defectsIn = ({ runs, scenario }) => defectsOf(runs, scenario).map(({ metric }) => metric);
+
 describe("a split after the last update", () => {
   const [line, ring] = ["line", "ring"].map((overlay) => ({ nodes: 6, overlay }));
   const halves = { partition: [["1-3"], ["4-6"]] };
   const protocols = { cockroach: { preset: "cockroach-25.4" }, flood: { module: "./flood.mjs" } };
-  const defectsIn = ({ runs, scenario }) => defectsOf(runs, scenario).map(({ metric }) => metric);
 
   describe.each(Object.entries(protocols))("of %s", (_, protocol) => {
     test.for([
@@ -809,10 +810,7 @@ describe("faults that recur until the end", () => {
   const line = { cluster: { nodes: 6, overlay: "line" }, protocol: { preset: "cockroach-25.4" }, duration: "40 s" };
   const workload = [{ key: "k", from: 1, at: "15 s", size: "100 B" }];
   const flapping = linkDown(3, 4, "10 s", { for: "9.999 s", every: "10 s" });
-  const defectsWith = (fields: object) => {
-    const { runs, scenario } = floodReport({ ...line, workload, ...fields });
-    return defectsOf(runs, scenario).map(({ metric }) => metric);
-  };
+  const defectsWith = (fields: object) => defectsIn(floodReport({ ...line, workload, ...fields }));
 
   test("do not let an update through by ending with the run", () => {
     expect(defectsWith({ faults: [flapping] })).toEqual(["dissemination.delivered", "recovery.split"]);
@@ -946,7 +944,7 @@ describe("a line with lasting connections", () => {
     const [split, whole] = ["4995 ms", "1 s"].map((restart) =>
       lineReport(3, { at: "15 s", every: "5 s", crash: 2, restart }),
     );
-    expect(defectsOf(split.runs, split.scenario).map(({ metric }) => metric)).toEqual(["recovery.split"]);
+    expect(defectsIn(split)).toEqual(["recovery.split"]);
     expect(namedBy(split).faults).toEqual([0]);
     expect(defectsOf(whole.runs, whole.scenario)).toEqual([]);
   });

@@ -28,23 +28,15 @@ const sameAsWhole: Record<string, (scope: Scope) => Scope> = {
 };
 
 describe("an expectation that covers the whole run", () => {
-  it.each(["nodes", "window"] as const)("has the metrics of the whole: %s", (qualifier) => {
+  it.each([
+    ["nodes", calm],
+    ["window", calm],
+    // All keys of the nodes themselves, and `load`, have a colon.
+    ["keys", { ...calm, workload: calm.workload.slice(1), measure: { ...calm.measure, keys: ["*"] } }],
+  ] as const)("has the metrics of the whole: %s", (qualifier, world) => {
     const asked = scoped
       .filter(({ qualifiers }) => qualifiers.includes(qualifier))
       .map(({ name }) => ({ metric: name, scope: sameAsWhole[qualifier]!(whole) }));
-    const { values, measurements } = promising(calm, asked);
-    const all = metricValues(measurements);
-    expect(Object.fromEntries(asked.map(({ metric }, index) => [metric, values[index]]))).toEqual(
-      Object.fromEntries(asked.map(({ metric }) => [metric, all[metric]])),
-    );
-  });
-
-  it("by keys, when the run publishes no others", () => {
-    const asked = scoped
-      .filter(({ qualifiers }) => qualifiers.includes("keys"))
-      .map(({ name }) => ({ metric: name, scope: sameAsWhole.keys!(whole) }));
-    // All keys of the nodes themselves, and `load`, have a colon.
-    const world = { ...calm, workload: calm.workload.slice(1), measure: { ...calm.measure, keys: ["*"] } };
     const { values, measurements } = promising(world, asked);
     const all = metricValues(measurements);
     expect(Object.fromEntries(asked.map(({ metric }, index) => [metric, values[index]]))).toEqual(

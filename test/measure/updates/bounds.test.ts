@@ -22,15 +22,6 @@ test("the shortest path goes over nodes that relay, and pays for processing at b
   expect(between(["a", "a"])).toBe(1 * ms + 2 * work);
 });
 
-test.each([
-  ["ring", 3],
-  ["star", 1],
-  ["line", 3],
-])("in a fixed %s of six it follows the connections", (overlay, hops) => {
-  const bound = pathBound(scenarioOf({ duration: "1 s", cluster: { nodes: 6, overlay } }));
-  expect([bound(1, 4), bound(4, 1), bound(4, 4)]).toEqual([hops, hops, 0].map((count) => count * (1 * ms + 2 * work)));
-});
-
 test("two nodes that do nothing else meet the time bound exactly", () => {
   const { metrics } = reportOf({
     duration: "5 s",

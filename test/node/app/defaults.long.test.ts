@@ -1,11 +1,9 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { Gossip, type StartOptions } from "../../../src/node/index.ts";
-import { freePort } from "../../free-port.ts";
+import { freeAddress } from "../../free-port.ts";
 import { until } from "../grpc/support.ts";
 import { crash } from "./clusters.ts";
 import { start, throttlingProxy } from "./proxy.ts";
-
-const freeAddress = async () => `127.0.0.1:${await freePort()}`;
 
 async function boot(options: StartOptions): Promise<Gossip> {
   const node = await start(options);

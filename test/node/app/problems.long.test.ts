@@ -1,10 +1,10 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Simulation } from "../../../src/index.ts";
 import type { App, StartOptions } from "../../../src/node/index.ts";
+import { folderWith } from "../../cli/support.ts";
 import { until } from "../grpc/support.ts";
 import { crash } from "./clusters.ts";
 import { start } from "./proxy.ts";
@@ -81,8 +81,7 @@ test("an expired certificate is reported at the start and by setTls, and neither
 });
 
 test("an expired certificate is reported when it appears in certsDir", async () => {
-  const certsDir = mkdtempSync(join(tmpdir(), "gossipsim-certs-"));
-  onTestFinished(() => rmSync(certsDir, { recursive: true }));
+  const certsDir = folderWith();
   cpSync(certs, certsDir, { recursive: true });
   await start({ certsDir });
   cpSync(join(certs, "expired.crt"), join(certsDir, "node.crt"));

@@ -12,7 +12,7 @@ import { defaultLimits } from "../../../src/node/grpc/rpc-server.ts";
 import type { Gossip, StartOptions } from "../../../src/node/index.ts";
 import type { RealNode } from "../../../src/node/process/real-node.ts";
 import { folderWith } from "../../cli/support.ts";
-import { freePort } from "../../free-port.ts";
+import { freeAddress, freePort } from "../../free-port.ts";
 import { listeningNode, until } from "../grpc/support.ts";
 import { crash } from "./clusters.ts";
 import { start, throttlingProxy } from "./proxy.ts";
@@ -22,7 +22,6 @@ afterEach(() => void vi.restoreAllMocks());
 const quick = { failureTimeout: "1.5 s" };
 const patient = { failureTimeout: "10 min" };
 const reset = (socket: Socket) => socket.resetAndDestroy();
-const freeAddress = async () => `127.0.0.1:${await freePort()}`;
 const nameFor = ({ address }: Gossip) => address.replace("127.0.0.1", "peer.test");
 const failLookups = (code: string) =>
   vi.spyOn(dns.promises, "lookup").mockRejectedValue(Object.assign(new Error(code), { code }));
