@@ -130,5 +130,5 @@ test("a long sweep prints each point's first result, and the run under way", { t
   const { err } = await gossipsim(folderWith({ "a.yaml": swept }), ["sweep", "a.yaml", "--no-charts"], slow);
   const answers = [...err.matchAll(/cluster.nodes=(\d), seed (\d): membership in .* sent\n/g)];
   expect(answers.map(([, nodes, seed]) => `${nodes} ${seed}`).sort()).toEqual(["2 1", "3 1", "4 1"]);
-  expect(err).toMatch(/of 18 runs done[^\r]*; membership \d+ %[^\r]* sent at /);
+  expect(err).toMatch(/\/18 runs[^\r]*; membership \d+ %[^\r]* sent at /);
 });

@@ -6,17 +6,19 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import type { OnProgress } from "../threads/simulator.ts";
 
 /** A run whose results a long command shows as they come. */
-export interface RunUnderWay {
+export interface NamedRun {
   readonly scenario: Scenario;
-  readonly label: string;
-  progress: Parameters<OnProgress>;
+  readonly seed: number;
+  /** By default the scenario's. */
+  readonly name?: string | undefined;
 }
 
-export function runUnderWay(scenario: Scenario, seed: number, name: string): RunUnderWay {
-  return { scenario, label: `${visibleLine(name, 64)}, seed ${seed}`, progress: [0, 0] };
+function labelOf({ scenario, seed, name = scenario.name }: NamedRun): string {
+  return `${visibleLine(name, 64)}, seed ${seed}`;
 }
 
-export function formatUnderWay({ scenario, label, progress: [time, membership, interim] }: RunUnderWay): string {
+export function formatUnderWay(run: NamedRun, [time, membership, interim]: Parameters<OnProgress>): string {
+  const [{ scenario }, label] = [run, labelOf(run)];
   if (time === 0) return label;
   if (time > scenario.duration)
     return `waiting for the last deliveries, ${formatMetric(time - scenario.duration, "ns")} after the end (${label})`;
@@ -25,16 +27,16 @@ export function formatUnderWay({ scenario, label, progress: [time, membership, i
   return `${figures} at ${formatMetric(time, "ns")} of ${formatMetric(scenario.duration, "ns")} (${label})`.trim();
 }
 
-export function formatFinishedRun({ scenario, label }: RunUnderWay, run: RunMetrics): string {
+export function formatFinishedRun(named: NamedRun, run: RunMetrics): string {
   const { "membership.time": time = null, "dissemination.undelivered": missed, "bytes.total": bytes } = run.metrics;
   const median = isCensored(run, "dissemination.t99.p50") ? null : (run.metrics["dissemination.t99.p50"] ?? null);
   const known = `membership ${time === null ? "never complete" : `in ${formatMetric(time, "ns")}`}`;
   const figures = [
-    ...(scenario.cluster.descriptors ? [known] : []),
+    ...(named.scenario.cluster.descriptors ? [known] : []),
     ...formatInterim({ median, bytes: bytes ?? 0 }),
     ...(missed ? [`${formatMetric(missed, "count")} deliveries missed`] : []),
   ];
-  return `${label}: ${figures.join(", ")}`;
+  return `${labelOf(named)}: ${figures.join(", ")}`;
 }
 
 function formatInterim({ median, bytes }: Interim): string[] {

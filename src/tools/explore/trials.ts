@@ -6,14 +6,15 @@ import { timeLeftByPace } from "../../runner/cost/time-left.ts";
 import { checkReportFolder } from "../../runner/files/report-folder.ts";
 import { engineVersion } from "../../runner/jobs/engine-version.ts";
 import { resumeAdvice } from "../../runner/jobs/fresh-start.ts";
-import type { JournalFormat, JournalReader, JournalWriter } from "../../runner/jobs/journal.ts";
+import { inParallel } from "../../runner/jobs/in-parallel.ts";
+import type { JournalFormat } from "../../runner/jobs/journal.ts";
 import { withSearchJournal } from "../../runner/jobs/open-journals.ts";
 import type { Io } from "../../runner/terminal/io.ts";
+import { createProgress } from "../../runner/terminal/progress.ts";
 import type { Simulator } from "../../runner/threads/simulator.ts";
 import { closingOnAbort } from "../../runner/threads/with-simulator.ts";
 import { runSettings, shownInResults } from "../../scenario/run-settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { createSweepProgress } from "../../studies/sweep/plan/sweep-progress.ts";
 import type { Trial, TrialQuestion } from "./trial.ts";
 
 interface TrialJob extends Omit<TrialQuestion, "about"> {
@@ -25,39 +26,6 @@ interface TrialJob extends Omit<TrialQuestion, "about"> {
 export interface Trials {
   /** All of them, as many at a time as there are threads; results in the same order. */
   run(jobs: readonly TrialJob[]): Promise<Trial[]>;
-}
-
-function createTrials(options: {
-  readonly simulator: Simulator;
-  readonly width: number;
-  /** What an earlier process has finished; null for nothing. */
-  readonly finished: JournalReader<FinishedTrial> | null;
-  readonly journal: JournalWriter<FinishedTrial>;
-  readonly onDone: () => void;
-}): Trials {
-  const { simulator, width, finished, journal, onDone } = options;
-  const tryOne = async ({ scenario, seed, ...question }: TrialJob): Promise<Trial> => {
-    const key = keyOf({ scenario, seed, ...question });
-    const known = finished?.read(key);
-    if (known != null) return known.trial;
-    const trial = await simulator.ask<Trial>({ scenario, seed, question: { about: "trial", ...question } }, () => {});
-    await journal.append({ key, trial });
-    return trial;
-  };
-  return {
-    async run(jobs) {
-      const trials: Trial[] = new Array(jobs.length);
-      const waiting = jobs.entries();
-      const lane = async () => {
-        for (const [index, job] of waiting) {
-          trials[index] = await tryOne(job);
-          onDone();
-        }
-      };
-      await Promise.all(Array.from({ length: Math.min(width, jobs.length) }, lane));
-      return trials;
-    },
-  };
 }
 
 /** Equal for equal runs. Unlike the runs of sweeps, these depend on what the scenario expects. */
@@ -92,10 +60,20 @@ export async function withTrials<Result>(
   const journal = `${folder}.journal`;
   checkReportFolder(resolve(io.cwd, folder), folder);
   return withSearchJournal(journal, { format: trialFormat, hasCode }, io, async ({ reader: finished, writer }) => {
-    const progress = createSweepProgress(io, { total, timeLeft: timeLeftByPace(total, io.now), quiet });
+    const progress = createProgress(io, { total, timeLeft: timeLeftByPace(total, io.now), quiet });
+    const tryOne = async ({ scenario, seed, ...question }: TrialJob): Promise<Trial> => {
+      const shown = progress.begin(0);
+      const key = keyOf({ scenario, seed, ...question });
+      let trial = finished?.read(key)?.trial;
+      if (trial === undefined) {
+        trial = await simulator.ask<Trial>({ scenario, seed, question: { about: "trial", ...question } }, () => {});
+        await writer.append({ key, trial });
+      }
+      shown.end();
+      return trial;
+    };
     try {
-      const onDone = () => progress.begin(0).end(0);
-      const trials = createTrials({ simulator, width: jobs, finished, journal: writer, onDone });
+      const trials: Trials = { run: (all) => inParallel(all, jobs, tryOne) };
       return await closingOnAbort(io.interrupted, simulator, () => action(trials));
     } catch (error) {
       progress.clear();

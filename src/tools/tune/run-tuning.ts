@@ -20,12 +20,12 @@ import { withSearchJournal } from "../../runner/jobs/open-journals.ts";
 import { refuseIfTooLarge } from "../../runner/memory/memory-shortfall.ts";
 import { exitCode } from "../../runner/terminal/exit-code.ts";
 import type { Io } from "../../runner/terminal/io.ts";
+import { createProgress } from "../../runner/terminal/progress.ts";
 import { reportFailure } from "../../runner/terminal/report-failure.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Study } from "../../scenario/sweep/study.ts";
 import { isCodeFile } from "../../scenario/workload/code-file.ts";
 import { type Executor, type ExecutorChoice, withExecutor } from "../../studies/sweep/plan/executor.ts";
-import { createSweepProgress } from "../../studies/sweep/plan/sweep-progress.ts";
 import type { TuningMeans } from "./plan/candidate-runs.ts";
 import { tuningJournal } from "./plan/journal.ts";
 import type { TuningPlan } from "./plan/plan.ts";
@@ -195,8 +195,8 @@ function tuningProgress(budget: number, quiet: boolean, io: Io) {
       return ran < 3 ? null : ((io.now() - startedAt) * (budget - counts.done)) / ran;
     },
   };
-  const format = () => `${doing}: ${counts.done} of at most ${countOf(budget, "run")} done`;
-  const { tick, clear } = createSweepProgress(io, { total: budget, timeLeft, quiet, format });
+  const formatDone = () => `${doing}: ${counts.done} of at most ${countOf(budget, "run")} done`;
+  const { tick, clear } = createProgress(io, { total: budget, timeLeft, quiet, formatDone });
   const onRun = (stage: SearchStage, from: "journal" | "runner"): void => {
     if (stage === "confirmation") doing = "confirming";
     counts.done++;

@@ -15,7 +15,7 @@ import { warnIfTooLarge } from "../../runner/memory/memory-shortfall.ts";
 import { codeOption, fileArguments, shellCommand } from "../../runner/terminal/command-lines.ts";
 import { exitCode } from "../../runner/terminal/exit-code.ts";
 import type { Io } from "../../runner/terminal/io.ts";
-import { createProgress } from "../../runner/terminal/progress.ts";
+import { progressOfRuns } from "../../runner/terminal/progress-of-runs.ts";
 import type { Simulator } from "../../runner/threads/simulator.ts";
 import { isCockroach, isProgram, protocolModuleOf } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -67,11 +67,11 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
 
   const other = against === null ? null : readOther(against, { scenario, seed }, io);
   if (record !== null) checkReportFile(resolve(io.cwd, record), record);
-  const progress = createProgress(io, { runs: [scenario, scenario], jobs: 2, quiet: request.quiet });
+  const progress = progressOfRuns(io, { runs: [scenario, scenario], jobs: 2, quiet: request.quiet });
   const here = (name: string, ways: Omit<EventsQuestion, "about">): Variant => ({
     name,
     async run() {
-      const shown = progress.begin(scenario, seed);
+      const shown = progress.begin(scenario, { scenario, seed });
       const question: EventsQuestion = { about: "events", ...ways };
       try {
         return await simulator.ask({ scenario, seed, question }, shown.onProgress);

@@ -6,7 +6,7 @@ import { expectedTimeLeft, steadied } from "../../../src/runner/cost/time-left.t
 import { transferWorkOf, workOf } from "../../../src/runner/cost/work.ts";
 import { readScenarioFile } from "../../../src/runner/files/load-scenario.ts";
 import { simulateSeed } from "../../../src/runner/simulate.ts";
-import { costNotice } from "../../../src/runner/terminal/progress.ts";
+import { costNotice } from "../../../src/runner/terminal/progress-of-runs.ts";
 import { repository } from "../../cli/support.ts";
 
 const load = (file: string, ...overrides: string[]) => readScenarioFile(file, overrides, { cwd: repository });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { refuseIfTooLarge } from "../../../src/runner/memory/memory-shortfall.ts";
-import { workClock } from "../../../src/runner/terminal/progress.ts";
+import { workClock } from "../../../src/runner/terminal/progress-of-runs.ts";
 import { createInlineSimulator } from "../../../src/runner/threads/inline-simulator.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";

@@ -79,7 +79,7 @@ describe("tune", () => {
   test("shows its progress", async () => {
     let now = 0;
     const { err } = await gossipsim(starFolder(), [...tuneStar, ...least], { now: () => (now += 4000) });
-    expect(err).toMatch(/searching: \d+ of at most 300 runs done, about .* left\n(.*\n)*confirming: /);
+    expect(err).toMatch(/searching: \d+ of at most 300 runs done, .* left\n(.*\n)*confirming: /);
   });
 
   test("without expect, does not recommend a cluster that says nothing or leaves a node out", async () => {

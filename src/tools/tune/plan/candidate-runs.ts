@@ -1,5 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { isAbandoned } from "../../../runner/event-limit.ts";
+import { inParallel } from "../../../runner/jobs/in-parallel.ts";
 import type { JournalReader, JournalWriter } from "../../../runner/jobs/journal.ts";
 import { runKeys } from "../../../runner/jobs/run-key.ts";
 import type { SweepJob, SweepRunner } from "../../../runner/jobs/sweep-runner.ts";
@@ -64,24 +65,15 @@ export class CandidateRuns {
    */
   async run(stage: SearchStage, requests: readonly SeedRequest[]): Promise<void> {
     const jobs = requests.flatMap((request) => this.#jobsOf(stage, request));
-    const waiting = jobs.values();
     const { runner, interrupted } = this.#means;
-    let isStopped = false;
-    const lane = async (): Promise<void> => {
-      for (const { job, levels, keep } of waiting) {
+    await closingOnAbort(interrupted, runner, () =>
+      inParallel(jobs, runner.width, async ({ job, levels, keep }) => {
         // Runs from the journal would leave no moment for an interrupt.
         await setImmediate();
         interrupted.throwIfAborted();
-        if (isStopped) return;
         keep(await this.#result(stage, job, levels));
-      }
-    };
-    try {
-      const length = Math.min(runner.width, jobs.length);
-      await closingOnAbort(interrupted, runner, () => Promise.all(Array.from({ length }, lane)));
-    } finally {
-      isStopped = true;
-    }
+      }),
+    );
   }
 
   #jobsOf(stage: SearchStage, { levels, seeds }: SeedRequest) {
