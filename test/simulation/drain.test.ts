@@ -50,7 +50,7 @@ test.each([true, false])("a wait outlasts 200,000 events only if it makes progre
 });
 
 test("the progress line says that the run is past its end", () => {
-  expect(formatUnderWay({ scenario, label: "storm, seed 1", progress: [5e9, 0] })).toBe(
+  expect(formatUnderWay({ scenario, name: "storm", seed: 1 }, [5e9, 0])).toBe(
     "waiting for the last deliveries, 3 s after the end (storm, seed 1)",
   );
 });
