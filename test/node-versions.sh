@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Is report.json the same to the byte under Node.js 20, 22, 24 and 26, and however messages travel? Needs a built dist/.
+# Is report.json the same to the byte under the oldest and the newest supported Node.js, and however messages travel? Needs a built dist/.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 # Other versions of Node.js are conda-forge's builds.
-command -v micromamba > /dev/null || { echo "a release is checked on all versions of Node.js: install micromamba"; exit 1; }
+command -v micromamba > /dev/null || { echo "a release is checked on other versions of Node.js: install micromamba"; exit 1; }
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -19,12 +19,11 @@ runs=(
 failed=0
 node test/tools/programs/self-test/build.mjs "$work/self-test.mjs"
 
-here=$(node -p 'process.versions.node.split(".")[0]')
-for version in here 20 22 24 26; do
-  [ "$version" != "$here" ] || continue
+declare -A wanted=([oldest]="nodejs=26.1" [newest]="nodejs>=26")
+for version in here oldest newest; do
   node=$(command -v node)
   if [ "$version" != here ]; then
-    micromamba create -y -p "$work/node$version" --override-channels -c conda-forge "nodejs=$version" > "$work/install.log" 2>&1 ||
+    micromamba create -y -p "$work/node$version" --override-channels -c conda-forge "${wanted[$version]}" > "$work/install.log" 2>&1 ||
       { cat "$work/install.log"; exit 1; }
     node="$work/node$version/bin/node"
     # Programs rely on internals of Node.js. This machine's version runs the same files with the other tests.

@@ -2,7 +2,6 @@ import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 
 export const v8Flags = ["--max-old-space-size=16384", "--max-semi-space-size=32", "--heap-growing-percent=100"];
-if (process.versions.node.startsWith("20.")) v8Flags.push("--interrupt-budget=300000");
 
 /** Runs case.mjs in a process of its own, with V8 set as the command line sets it for its threads (src/cli/tune-v8.ts, worker-simulator.ts). */
 export function runCase(kind, nodes, seconds, processors = "busy") {

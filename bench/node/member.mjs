@@ -56,6 +56,6 @@ const functions = {
 
 process.on("message", async (/** @type {{ name: string, argument: number }} */ { name, argument }) => {
   const result = (await functions[name]?.(argument)) ?? null;
-  process.send?.(result, () => name === "stop" && process.disconnect());
+  process.send?.(result, () => name === "stop" && process.disconnect?.());
 });
 process.send?.(node.address);

@@ -8,13 +8,6 @@ import { tcp } from "@libp2p/tcp";
 import { multiaddr } from "@multiformats/multiaddr";
 import { createLibp2p } from "libp2p";
 
-// libp2p needs this on Node.js 20, in a real process too.
-Object(Promise).withResolvers ??= () => {
-  const resolvers = {};
-  const promise = new Promise((resolve, reject) => Object.assign(resolvers, { resolve, reject }));
-  return { ...resolvers, promise };
-};
-
 /** @type {import("gossipsim").Program} */
 export default async function start(host) {
   // A mesh is only corrected when it leaves Dlo to Dhi, so those follow D.

@@ -14,13 +14,6 @@ const heapGrowingPercent = 100;
  */
 const initialOldSpace = 96;
 
-/**
- * Bytes of bytecode that a function runs before Node.js 20 optimizes it. With the default, a quarter of this, a short run
- * spends a fifth of its time on optimizing functions that are hardly used any more. Later versions have another
- * compiler before that, and no such setting.
- */
-const interruptBudget = 300_000;
-
 /** Once an option has changed, Node.js cannot use its precompiled modules. Nearly every command needs these. */
 const builtins = ["assert", "crypto", "fs/promises", "net", "os", "perf_hooks", "timers/promises", "tty"];
 
@@ -37,10 +30,4 @@ export function tuneV8(): void {
   setFlagsFromString("--no-allocation-site-pretenuring");
   // A protocol with timers, TCP and UDP has six classes of events. By default V8 gives up on inline caches after four.
   setFlagsFromString("--max-valid-polymorphic-map-count=8");
-  if (!process.versions.node.startsWith("20.")) return;
-  // The optimizing compiler takes a fifth of a run of ten seconds. Loop peeling makes it compile loop bodies twice.
-  setFlagsFromString("--no-turbo-loop-peeling");
-  setFlagsFromString(`--interrupt-budget=${interruptBudget}`);
-  // Most of what a start allocates survives, and would be copied at each doubling of the young generation.
-  setFlagsFromString("--semi-space-growth-factor=16");
 }

@@ -15,8 +15,8 @@ spec:
     stage:
       default: test
     image:
-      description: An image with Node.js 20.19+ or 22.12+
-      default: node:22
+      description: An image with Node.js 26 or later
+      default: node:26
 ---
 gossipsim:
   stage: $[[ inputs.stage ]]

@@ -1,5 +1,5 @@
 # An image with a study and gossipsim, for the Kubernetes and Compose files beside this one.
-FROM node:22-slim
+FROM node:26-slim
 WORKDIR /study
 # Keep the tarball in the project's folder, and install it from there. Only queues need the other two packages:
 #   npm install --save-dev ./gossipsim-*.tgz bullmq ioredis

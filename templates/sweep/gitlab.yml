@@ -1,7 +1,7 @@
 # A sweep in four shards. Copy it into .gitlab-ci.yml.
 stages: [parts, report]
 default:
-  image: node:22
+  image: node:26
   before_script: [npm ci]
 part:
   stage: parts

@@ -137,7 +137,7 @@ describe("no result is stale", () => {
   };
 
   test.for(Object.entries(inputs))("after a change of the %s", { tags: "slow" }, async ([, filesOf]) => {
-    const property = fc.asyncProperty(fc.shuffledSubarray([2, 3, 4], { minLength: 2 }), async (values) => {
+    const property = fc.property(fc.shuffledSubarray([2, 3, 4], { minLength: 2 }), async (values) => {
       const folder = folderWith();
       for (const [turn, value] of [...values, values[0]!].entries()) {
         for (const [name, text] of Object.entries(filesOf(value))) writeFileSync(join(folder, name), text);
@@ -165,7 +165,7 @@ describe("no result is stale", () => {
     const fault = fc.constantFrom("crash: 2", "pause: 3, for: 1 s", "partition: [[1], rest]");
     const preset = fc.constantFrom("cockroach-2.1", "memberlist-lan", "gossipsim");
     let reused = 0;
-    const property = fc.asyncProperty(lists, fault, preset, async (all, fault, preset) => {
+    const property = fc.property(lists, fault, preset, async (all, fault, preset) => {
       const folder = folderWith({
         "a.yaml": `${small}faults: [{ at: 2.5 s, ${fault} }]\nprotocol: { preset: ${preset} }`,
       });

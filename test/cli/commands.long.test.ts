@@ -70,6 +70,23 @@ describe("help", () => {
 });
 
 describe("list", () => {
+  test("accepts paths relative to the working directory", async () => {
+    const here = await gossipsim(repository, ["list"]);
+    expect(here.out).toMatch(/^scenarios\/quickstart\.yaml +How fast /m);
+    const elsewhere = folderWith();
+    const { out } = await gossipsim(elsewhere, ["list"]);
+    const paths = out
+      .trimEnd()
+      .split("\n")
+      .map((line) => line.split("  ", 1)[0]!);
+    expect(paths.length).toBe(here.out.trimEnd().split("\n").length);
+    expect(paths.filter((path) => !existsSync(resolve(elsewhere, path)))).toEqual([]);
+    const versions = paths.map((path) => parse(readFileSync(resolve(elsewhere, path), "utf8")).version ?? 1);
+    expect(versions.join("")).toMatch(/^2+1+$/);
+    // .ci/run validates all of them.
+    expect((await gossipsim(elsewhere, ["validate", paths[0]!])).code).toBe(0);
+  });
+
   test("--json prints file, name and description", async () => {
     const { code, out } = await gossipsim(repository, ["list", "--json"]);
     expect(code).toBe(0);
@@ -131,25 +148,6 @@ describe("validate", () => {
     expect((await gossipsim(folder, ["validate", "--", "-x.yaml"])).out).toBe(
       "-x.yaml: ok (2 nodes, 1 site, 3 s)\n  a run takes a few seconds and less than 256 MiB\n",
     );
-  });
-});
-
-describe("list", () => {
-  test("accepts paths relative to the working directory", async () => {
-    const here = await gossipsim(repository, ["list"]);
-    expect(here.out).toMatch(/^scenarios\/quickstart\.yaml +How fast /m);
-    const elsewhere = folderWith();
-    const { out } = await gossipsim(elsewhere, ["list"]);
-    const paths = out
-      .trimEnd()
-      .split("\n")
-      .map((line) => line.split("  ", 1)[0]!);
-    expect(paths.length).toBe(here.out.trimEnd().split("\n").length);
-    expect(paths.filter((path) => !existsSync(resolve(elsewhere, path)))).toEqual([]);
-    const versions = paths.map((path) => parse(readFileSync(resolve(elsewhere, path), "utf8")).version ?? 1);
-    expect(versions.join("")).toMatch(/^2+1+$/);
-    // .ci/run validates all of them.
-    expect((await gossipsim(elsewhere, ["validate", paths[0]!])).code).toBe(0);
   });
 });
 

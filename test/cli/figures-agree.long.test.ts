@@ -34,7 +34,7 @@ const drawn = fc.record({
 });
 
 // Faults and windows take turns, so that a small sample has each of them.
-const scenarios = fc.sample(drawn, { seed: sampleSeed, numRuns: isRelease ? 32 : 4 }).map(
+const scenarios = (await fc.sample(drawn, { seed: sampleSeed, numRuns: isRelease ? 32 : 4 })).map(
   ({ preset, nodes, latency, size, key, seed }, index) => `name: s
 ${windows[(index + (index >> 2)) % 4]}
 duration: 15 s

@@ -36,8 +36,8 @@ describe("A.2 raw bytes of a value", () => {
     expect(hex(valueData(fromHex(raw)))).toBe(data);
   });
 
-  test("any key and data survive a round trip, and any changed byte is detected", () => {
-    fc.assert(
+  test("any key and data survive a round trip, and any changed byte is detected", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "grapheme" }), fc.uint8Array(), fc.nat(), (key, data, seed) => {
         const raw = encodeValue(key, data);
         expect(raw.length).toBe(5 + data.length);

@@ -7,13 +7,13 @@ import { arbitraryStamp } from "./messages-support.ts";
 const lastBut = (ticks: number) => stampOf(2n ** 63n - 1n - BigInt(ticks));
 
 describe("a clock", () => {
-  test("only goes forward, whatever the wall clock shows (C1, C2)", () => {
+  test("only goes forward, whatever the wall clock shows (C1, C2)", async () => {
     const step = fc.oneof(
       fc.record({ wallTime: arbitraryStamp }),
       fc.record({ ratchet: arbitraryStamp.filter((stamp) => stamp < lastBut(100)) }),
       fc.constant("tick" as const),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 50 }), (steps) => {
         let wallTime: Stamp = 0;
         let floor: Stamp = unset;

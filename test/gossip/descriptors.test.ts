@@ -101,8 +101,8 @@ describe("A.1 node descriptor", () => {
     expect(Object.getPrototypeOf(encodeNodeDescriptor(full, "2.1"))).toBe(Uint8Array.prototype);
   });
 
-  test("any descriptor survives a round trip; version 2.0 drops the fields it does not know", () => {
-    fc.assert(
+  test("any descriptor survives a round trip; version 2.0 drops the fields it does not know", async () => {
+    await fc.assert(
       fc.property(anyDescriptor, (descriptor) => {
         expect(decodeNodeDescriptor(encodeNodeDescriptor(descriptor, "2.1"))).toEqual(descriptor);
         expect(decodeNodeDescriptor(encodeNodeDescriptor(descriptor, "2.0"))).toEqual({

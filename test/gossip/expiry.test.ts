@@ -42,8 +42,8 @@ function queueWithStore() {
   };
 }
 
-test("S11: returns each key once when its last known expiry time has passed", () => {
-  fc.assert(
+test("S11: returns each key once when its last known expiry time has passed", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
       const queue = queueWithStore();
       const model = new Map<number, Stamp>();

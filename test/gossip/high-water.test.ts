@@ -10,7 +10,7 @@ import { type StampMapId, StampMaps } from "../../src/gossip/store/records/stamp
 import { encodeStamps } from "../../src/gossip/wire/encoded-stamps.ts";
 import { FullStamps, StampList } from "../../src/gossip/wire/message-stamps.ts";
 import { makeResponse, type Response } from "../../src/gossip/wire/messages.ts";
-import fc, { cases } from "../property.ts";
+import fc, { cases, endless } from "../property.ts";
 import { arbitraryStamp } from "./messages-support.ts";
 import { makeStore, v21 } from "./support.ts";
 
@@ -67,8 +67,8 @@ function sender(highWaterStamps: "full" | "delta") {
 }
 
 describe("a map of stamps", () => {
-  test("is a map whose values only increase, and ignores node 0 (S8)", () => {
-    fc.assert(
+  test("is a map whose values only increase, and ignores node 0 (S8)", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.record({ nodeId, stamp })), (raises) => {
         const maps = new StampMaps(() => new CheckedArena());
         const map = maps.create();
@@ -87,9 +87,9 @@ describe("a map of stamps", () => {
     );
   });
 
-  test("behaves the same when it grows from few nodes to many", { tags: "slow" }, () => {
+  test("behaves the same when it grows from few nodes to many", { tags: "slow" }, async () => {
     const ids = fc.uniqueArray(fc.integer({ min: 1, max: 400 }), { minLength: 100, maxLength: 400 });
-    fc.assert(
+    await fc.assert(
       fc.property(ids, fc.array(fc.nat(399)), (ids, again) => {
         const maps = new StampMaps(() => new CheckedArena());
         const map = maps.create();
@@ -122,8 +122,8 @@ test("a single high node id takes no row, and is gone with its map", () => {
 describe.each(["full", "delta"] as const)("HighWater with %s stamps", (kind) => {
   const full = kind === "full";
 
-  test.each(["records", "bytes"])("message by message, as %s, tells the receiver all", (form) => {
-    fc.assert(
+  test.each(["records", "bytes"])("message by message, as %s, tells the receiver all", async (form) => {
+    await fc.assert(
       fc.property(steps, (steps) => {
         const { highWater, stream, stampsOf, messageWith } = sender(kind);
         const { next, deliver } = stream();
@@ -152,9 +152,9 @@ describe.each(["full", "delta"] as const)("HighWater with %s stamps", (kind) => 
     );
   });
 
-  test("messages can be merged long after they were sent, and streams are independent of each other", () => {
-    fc.assert(
-      fc.property(steps, fc.infiniteStream(fc.nat(1)), (steps, choices) => {
+  test("messages can be merged long after they were sent, and streams are independent of each other", async () => {
+    await fc.assert(
+      fc.property(steps, endless(fc.nat(1)), (steps, choices) => {
         const { highWater, stream } = sender(kind);
         const streams = [stream(), stream()];
         const model: Model = new Map();
@@ -171,9 +171,9 @@ describe.each(["full", "delta"] as const)("HighWater with %s stamps", (kind) => 
   });
 });
 
-test("merging is idempotent and commutative (S8)", () => {
+test("merging is idempotent and commutative (S8)", async () => {
   const list = fc.uniqueArray(fc.tuple(nodeId, stamp), { selector: ([id]) => id, maxLength: 10 });
-  fc.assert(
+  await fc.assert(
     fc.property(list, list, (a, b) => {
       const { stream, messageWith } = sender("full");
       const merged = (...lists: (typeof a)[]) => lists.map(messageWith).map(stream().deliver).at(-1);
@@ -204,8 +204,8 @@ test("full stamps cannot be listed once they have changed, or their node is gone
   expect(() => last.entries()).toThrow("before the next change");
 });
 
-test("stamps that are written over those before are encoded as if they were new", () => {
-  fc.assert(
+test("stamps that are written over those before are encoded as if they were new", async () => {
+  await fc.assert(
     fc.property(steps, fc.constantFrom(3, 6), (steps, field) => {
       const highWater = new HighWater();
       for (const step of steps) {

@@ -138,9 +138,9 @@ describe.each(samples)("%s", (_, whole, check) => {
     }
   });
 
-  test("with bytes changed, inserted and removed", () => {
+  test("with bytes changed, inserted and removed", async () => {
     const edit = fc.record({ at: fc.nat(whole.length), removed: fc.nat(3), put: fc.uint8Array({ maxLength: 12 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(edit, { minLength: 1, maxLength: 5 }), (edits) => {
         const bytes = [...whole];
         for (const { at, removed, put } of edits) bytes.splice(at, removed, ...put);
@@ -151,9 +151,9 @@ describe.each(samples)("%s", (_, whole, check) => {
   });
 });
 
-test("random bytes", () => {
+test("random bytes", async () => {
   const bytes = fc.oneof(fc.uint8Array({ maxLength: 60 }), fc.array(arbitraryField(3), { maxLength: 6 }).map(joined));
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, (bytes) => {
       for (const check of checks) check(bytes);
     }),
@@ -161,13 +161,13 @@ test("random bytes", () => {
   );
 });
 
-test("some random bytes are valid messages and some are not", () => {
+test("some random bytes are valid messages and some are not", async () => {
   const count = (check: (bytes: Uint8Array) => unknown, bytes: readonly Uint8Array[]) =>
     bytes.filter((one) => orWireError(() => check(one)) !== null).length;
   const cut = Array.from(samples[0]![1], (_, length) => samples[0]![1].subarray(0, length));
   expect(count(decodeRequest, cut)).toBeGreaterThan(3);
   expect(count(decodeRequest, cut)).toBeLessThan(cut.length / 2);
-  const random = fc.sample(fc.array(arbitraryField(3), { maxLength: 6 }).map(joined), { numRuns: 500, seed: 1 });
+  const random = await fc.sample(fc.array(arbitraryField(3), { maxLength: 6 }).map(joined), { numRuns: 500, seed: 1 });
   expect(count(decodeRequest, random)).toBeGreaterThan(100);
   expect(count(decodeRequest, random)).toBeLessThan(400);
 });
@@ -334,8 +334,8 @@ describe("keys named like properties of every object", () => {
     expect(codec.encodeResponse(decoded)).toEqual(encoded);
   });
 
-  test("all of them together with others, in both directions", () => {
-    fc.assert(
+  test("all of them together with others, in both directions", async () => {
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.oneof(arbitraryKey, fc.constantFrom(...objectNames)), { maxLength: 12 }),
         (keys) => {
@@ -355,14 +355,14 @@ describe("keys named like properties of every object", () => {
   });
 });
 
-test("arbitrary messages with a piece of another one inserted", () => {
+test("arbitrary messages with a piece of another one inserted", async () => {
   const piece = (bytes: Uint8Array, from: number, to: number) =>
     bytes.subarray(Math.min(from, to) % (bytes.length + 1), Math.max(from, to) % (bytes.length + 1));
   const either = fc.oneof(
     arbitraryRequest("v2").map((message) => codec.encodeRequest(message)),
     arbitraryResponse("v2").map((message) => codec.encodeResponse(message)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(either, either, fc.nat(), fc.nat(), fc.nat(), (host, other, at, from, to) => {
       const split = at % (host.length + 1);
       const bytes = join(host.subarray(0, split), piece(other, from, to), host.subarray(split));

@@ -9,8 +9,8 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ delete: id }) },
 );
 
-test("D6: behaves like a Map for any ids", () => {
-  fc.assert(
+test("D6: behaves like a Map for any ids", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 120 }), (steps) => {
       const ids = new IdMap<number>();
       const model = new Map<number, number>();

@@ -213,8 +213,8 @@ describe("S5: combining", () => {
     expect([made.store.combineList(delta, 2), draws]).toEqual([0, 4]);
   });
 
-  test("is idempotent: a second time, nothing is fresh and nothing changes", () => {
-    fc.assert(
+  test("is idempotent: a second time, nothing is fresh and nothing changes", async () => {
+    await fc.assert(
       fc.property(fc.array(arbitraryInfo, { maxLength: 20 }), (infos) => {
         const { store } = makeStore({ nodeId: 99 });
         store.combineList(infos, 2);
@@ -225,8 +225,8 @@ describe("S5: combining", () => {
     );
   });
 
-  test("is monotonic: value times and high-water stamps never decrease, in any order of deltas", () => {
-    fc.assert(
+  test("is monotonic: value times and high-water stamps never decrease, in any order of deltas", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.array(arbitraryInfo, { maxLength: 8 }), { maxLength: 8 }), (deltas) => {
         const { store } = makeStore({ nodeId: 99 });
         for (const delta of deltas) {
@@ -246,8 +246,8 @@ describe("S5: combining", () => {
     );
   });
 
-  test("ends with the same values in any order, apart from hop counts", () => {
-    fc.assert(
+  test("ends with the same values in any order, apart from hop counts", async () => {
+    await fc.assert(
       fc.property(
         fc.uniqueArray(arbitraryInfo, { selector: ({ key, value }) => `${key} ${value.time}` }),
         fc.func(fc.nat()),
@@ -387,8 +387,8 @@ describe("S9: the most distant node", () => {
     expect(new Set(draws)).toEqual(new Set([2, 3, 4]));
   });
 
-  test("the upper bound on hops is exact if no node is skipped or expired", () => {
-    fc.assert(
+  test("the upper bound on hops is exact if no node is skipped or expired", async () => {
+    await fc.assert(
       fc.property(fc.array(arbitraryInfo, { maxLength: 30 }), (infos) => {
         const { store } = makeStore({ nodeId: 99 });
         for (const one of infos) store.add(one);
@@ -561,8 +561,8 @@ const step = fc.oneof(
 );
 
 describe("the store compared with a simple model", () => {
-  test("full and incremental deltas, markers, distances and expiry agree after every step", () => {
-    fc.assert(
+  test("full and incremental deltas, markers, distances and expiry agree after every step", async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const made = makeStore({ nodeId: 99 });
         const { store } = made;

@@ -35,7 +35,7 @@ test("a permanent table keeps each key and its index", () => {
   expect(table.retain(new Key("a"))).toBe(key);
 });
 
-test("keys sort by their texts while they come and go", () => {
+test("keys sort by their texts while they come and go", async () => {
   const toggles = fc.array(fc.array(fc.nat(80), { maxLength: 60, size: "max" }), { maxLength: 8 });
   const sorts = fc.property(toggles, (rounds) => {
     const table = new KeyTable();
@@ -51,7 +51,7 @@ test("keys sort by their texts while they come and go", () => {
       expect(Array.from(list.values(), (index) => table.at(index).text)).toEqual([...held.keys()].sort());
     }
   });
-  fc.assert(sorts, { numRuns: cases(50) });
+  await fc.assert(sorts, { numRuns: cases(50) });
 });
 
 test("S11: a node that sees keys come and go keeps only the live ones, and sends each once", () => {

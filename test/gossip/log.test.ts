@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { beforeAll, ChangeLog } from "../../src/gossip/store/log.ts";
 import fc from "../property.ts";
 
-test("a reader that the log reaches gets all that was appended since (S6, S8)", () => {
-  fc.assert(
+test("a reader that the log reaches gets all that was appended since (S6, S8)", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(40), fc.nat(40)), { maxLength: 60, size: "max" }), (steps) => {
       const log = new ChangeLog();
       for (const [count, behind] of steps) {

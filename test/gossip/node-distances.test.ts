@@ -20,8 +20,8 @@ const step = fc.oneof(
   },
 );
 
-test("S9: knows all nodes, the most distant ones, and the most distant ones that qualify", () => {
-  fc.assert(
+test("S9: knows all nodes, the most distant ones, and the most distant ones that qualify", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const distances = new NodeDistances();
       const model = new Map<Key, number>();

@@ -65,12 +65,12 @@ describe("NodeSet", () => {
     expect(() => new NodeSet(3).resolvePlaceholder(1)).toThrow("N2");
   });
 
-  test("N1, N2, N3: behaves like a set with a counter for any operations", () => {
+  test("N1, N2, N3: behaves like a set with a counter for any operations", async () => {
     const operation = fc.tuple(
       fc.constantFrom("add", "remove", "addPlaceholder", "resolvePlaceholder"),
       fc.integer({ min: 0, max: 4 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(operation), (operations) => {
         const set = new NodeSet(3);
         const ids = new Set<number>();

@@ -193,9 +193,9 @@ describe("A.1 field numbers and presence, by the golden vectors of A.3", () => {
 });
 
 describe("64-bit integers", () => {
-  test("survive a round trip", () => {
+  test("survive a round trip", async () => {
     const type = lookupMessage("cockroach.util.hlc.Timestamp");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (value) => {
         expect(fromInt64(toInt64(value))).toBe(value);
         const decoded = type.decode(type.encode({ wall_time: toInt64(value) }).finish());
@@ -268,14 +268,14 @@ describe.skipIf(!isWanted)(title, () => {
   test.each(["v1", "v2"] satisfies Dialect[])(
     "reads arbitrary messages of dialect %s and writes the same bytes",
     { tags: "slow" },
-    (dialect) => {
+    async (dialect) => {
       const codec = new Codec(dialect);
       const check = (type: MessageName, bytes: Uint8Array) => {
         const text = decode(type, bytes);
         expect(text).not.toMatch(unknownField);
         expect(hex(encode(type, text))).toBe(hex(bytes));
       };
-      fc.assert(
+      await fc.assert(
         fc.property(arbitraryRequest(dialect), arbitraryResponse(dialect), (request, response) => {
           check("cockroach.gossip.Request", codec.encodeRequest(request));
           check("cockroach.gossip.Response", codec.encodeResponse(response));

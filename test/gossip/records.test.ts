@@ -10,9 +10,9 @@ import { connectedNode, responseFrom } from "./conversation.ts";
 import { arbitraryRequest, arbitraryResponse, arbitraryStamp } from "./messages-support.ts";
 import { info } from "./support.ts";
 
-test.each([Arena, CheckedArena])("records of %o keep their contents while others come and go", (Class) => {
+test.each([Arena, CheckedArena])("records of %o keep their contents while others come and go", async (Class) => {
   const step = fc.oneof(fc.record({ words: fc.integer({ min: 3, max: 300 }), stamp: arbitraryStamp }), fc.nat());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 300, size: "max" }), (steps) => {
       const arena = new Class<number>();
       const live: { id: number; words: number; stamp: Stamp }[] = [];
@@ -143,9 +143,9 @@ describe("the view of a message", () => {
     ];
   };
 
-  test("A.4: shows what was written", () => {
+  test("A.4: shows what was written", async () => {
     const records = new Records({ isChecked: true });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(arbitraryRequest("v2"), arbitraryResponse("v2")), (message) => {
         const id = records.keep(message);
         expect(contentOf(records.view(id, null))).toEqual(contentOf(message));

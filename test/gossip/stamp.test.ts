@@ -19,8 +19,8 @@ import { arbitraryInt64, arbitraryNodeId } from "./messages-support.ts";
 const int64Max = 2n ** 63n - 1n;
 
 describe("a stamp", () => {
-  test("is exact for every int64", () => {
-    fc.assert(
+  test("is exact for every int64", async () => {
+    await fc.assert(
       fc.property(arbitraryInt64, (value) => {
         expect(nanosecondsSince1970(stampOf(value))).toBe(value);
       }),
@@ -28,11 +28,11 @@ describe("a stamp", () => {
     );
   });
 
-  test("is the same when it is made from two halves", () => {
+  test("is the same when it is made from two halves", async () => {
     const nearLimit = fc
       .tuple(fc.constantFrom(-1n, 1n), fc.bigInt(-3n, 3n))
       .map(([sign, off]) => epoch + sign * 2n ** 53n + off);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(arbitraryInt64, nearLimit), (value) => {
         const { high, low } = toInt64(value);
         expect(stampOfHalves(high, low >>> 0)).toBe(stampOf(value));
@@ -41,11 +41,11 @@ describe("a stamp", () => {
     );
   });
 
-  test("compares like its int64 value", () => {
+  test("compares like its int64 value", async () => {
     const neighbours = fc
       .tuple(arbitraryInt64, fc.bigInt({ min: -2n, max: 2n }))
       .map(([value, distance]) => [value, BigInt.asIntN(64, value + distance)] as const);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.tuple(arbitraryInt64, arbitraryInt64), neighbours), ([a, b]) => {
         const [x, y] = [stampOf(a), stampOf(b)];
         expect([x < y, x > y, x === y]).toEqual([a < b, a > b, a === b]);
@@ -75,8 +75,8 @@ describe("a stamp", () => {
     expect(stampOf(int64Max - 1n) < never).toBe(true);
   });
 
-  test("has the encoded length that protobufjs produces", () => {
-    fc.assert(
+  test("has the encoded length that protobufjs produces", async () => {
+    await fc.assert(
       fc.property(arbitraryInt64, arbitraryNodeId, (value, nodeId) => {
         const stamp = stampOf(value);
         expect(stampLength(stamp)).toBe(new protobuf.Writer().int64(toInt64(value)).finish().length);
@@ -89,8 +89,8 @@ describe("a stamp", () => {
 });
 
 describe("later", () => {
-  test("is exact, and stays at most int64 max", () => {
-    fc.assert(
+  test("is exact, and stays at most int64 max", async () => {
+    await fc.assert(
       fc.property(arbitraryInt64, fc.oneof(fc.nat(3), fc.maxSafeNat()), (value, duration) => {
         const sum = value + BigInt(duration);
         expect(later(stampOf(value), duration)).toBe(stampOf(sum > int64Max ? int64Max : sum));

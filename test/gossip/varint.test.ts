@@ -9,8 +9,8 @@ const whole = fc.oneof(
   fc.maxSafeNat(),
 );
 
-test("varintLength agrees with protobufjs", () => {
-  fc.assert(
+test("varintLength agrees with protobufjs", async () => {
+  await fc.assert(
     fc.property(
       whole.filter((value) => value >= 0 && Number.isSafeInteger(value)),
       (value) => {
@@ -18,7 +18,7 @@ test("varintLength agrees with protobufjs", () => {
       },
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ max: -1 }), (value) => {
       expect(varintLength(value)).toBe(new protobuf.Writer().int32(value).finish().length);
     }),
@@ -47,8 +47,8 @@ const text = fc.oneof(
 );
 const bytesOf = (value: string) => Buffer.from(value, "utf8");
 
-test("utf8Length is the number of UTF-8 bytes", () => {
-  fc.assert(
+test("utf8Length is the number of UTF-8 bytes", async () => {
+  await fc.assert(
     fc.property(text, (value) => {
       expect(utf8Length(value)).toBe(bytesOf(value).length);
     }),
@@ -70,8 +70,8 @@ test("utf8Length counts a lone surrogate as the replacement character", () => {
   }
 });
 
-test("compareUtf8 compares like the UTF-8 bytes", () => {
-  fc.assert(
+test("compareUtf8 compares like the UTF-8 bytes", async () => {
+  await fc.assert(
     fc.property(text, text, text, (prefix, a, b) => {
       const [x, y] = [prefix + a, prefix + b];
       expect(Math.sign(compareUtf8(x, y))).toBe(Buffer.compare(bytesOf(x), bytesOf(y)));

@@ -208,8 +208,8 @@ describe("A.4 size formulas", () => {
 describe.each(["v1", "v2"] as const)("any message of dialect %s", (dialect) => {
   const codec = new Codec(dialect);
 
-  test("a Request has the computed length, and survives a round trip", () => {
-    fc.assert(
+  test("a Request has the computed length, and survives a round trip", async () => {
+    await fc.assert(
       fc.property(arbitraryRequest(dialect), (request) => {
         const encoded = codec.encodeRequest(request);
         expect(encoded.length).toBe(request.length);
@@ -223,8 +223,8 @@ describe.each(["v1", "v2"] as const)("any message of dialect %s", (dialect) => {
     );
   });
 
-  test("a Response too", () => {
-    fc.assert(
+  test("a Response too", async () => {
+    await fc.assert(
       fc.property(arbitraryResponse(dialect), (response) => {
         const encoded = codec.encodeResponse(response);
         expect(encoded.length).toBe(response.length);
@@ -238,8 +238,8 @@ describe.each(["v1", "v2"] as const)("any message of dialect %s", (dialect) => {
     );
   });
 
-  test("an Info too, after any number of relays", () => {
-    fc.assert(
+  test("an Info too, after any number of relays", async () => {
+    await fc.assert(
       fc.property(arbitraryInfo(dialect), fc.array(arbitraryNodeId, { maxLength: 3 }), (origin, relays) => {
         const info = relays.reduce((relayed, peerId) => relayed.relayed(peerId), origin);
         expect(info.hops).toBe(Math.min(origin.hops + relays.length, 2 ** 32 - 1));
@@ -285,8 +285,8 @@ describe.each(["v1", "v2"] as const)("dialect %s, field by field (A.1)", (dialec
       .filter(({ number }) => number === wanted)
       .map(({ value }) => value as Uint8Array);
 
-  test("a Request", () => {
-    fc.assert(
+  test("a Request", async () => {
+    await fc.assert(
       fc.property(arbitraryRequest(dialect), (request) => {
         const bytes = codec.encodeRequest(request);
         const { nodeId, identity, stamps, delta } = request;
@@ -305,8 +305,8 @@ describe.each(["v1", "v2"] as const)("dialect %s, field by field (A.1)", (dialec
     );
   });
 
-  test("a Response", () => {
-    fc.assert(
+  test("a Response", async () => {
+    await fc.assert(
       fc.property(arbitraryResponse(dialect), (response) => {
         const bytes = codec.encodeResponse(response);
         const { nodeId, alternate, stamps, delta } = response;

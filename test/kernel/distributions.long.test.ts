@@ -66,8 +66,8 @@ test("sigma 0 means no jitter", () => {
 });
 
 describe("jitter factor", () => {
-  test("stays within its width and comes close to both ends", () => {
-    fc.assert(
+  test("stays within its width and comes close to both ends", async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 0, max: 1, noNaN: true }), (width) => {
         const random = new Random("width");
         const factors = Array.from({ length: 200 }, () => jitterFactor(random, width));

@@ -135,8 +135,8 @@ const operation = fc.oneof(
   { weight: 1, arbitrary: popMany },
 );
 
-test("behaves like a sorted list, with equal times by node, then in insertion order", () => {
-  fc.assert(
+test("behaves like a sorted list, with equal times by node, then in insertion order", async () => {
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 80 }), (operations) => {
       const pair = new Pair();
       for (const operate of operations) operate(pair);

@@ -18,8 +18,8 @@ describe("streams", () => {
     `);
   });
 
-  test("the numbers are those of the seedrandom library", () => {
-    fc.assert(
+  test("the numbers are those of the seedrandom library", async () => {
+    await fc.assert(
       fc.property(fc.string(), (label) => {
         const library = seedrandom.alea(label);
         expect(draw(new Random(label), 50)).toEqual(Array.from({ length: 50 }, () => library()));
@@ -33,8 +33,8 @@ describe("streams", () => {
     expect(new Set(numbers).size).toBe(1000);
   });
 
-  test("a fork does not depend on earlier draws, and does not shift later ones", () => {
-    fc.assert(
+  test("a fork does not depend on earlier draws, and does not shift later ones", async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.nat(20), fc.nat(20), (label, before, inFork) => {
         const used = new Random("seed 7");
         draw(used, before);
@@ -73,8 +73,8 @@ describe("numbers", () => {
 });
 
 describe("sample", () => {
-  test("returns distinct members, at most as many as there are, and does not modify the list", () => {
-    fc.assert(
+  test("returns distinct members, at most as many as there are, and does not modify the list", async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.integer()), fc.nat(20), fc.string(), (items, count, label) => {
         const given = [...items];
         const sample = new Random(label).sample(items, count);

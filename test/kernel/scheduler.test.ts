@@ -5,11 +5,11 @@ import { Scheduler, type Timer } from "../../src/kernel/scheduler.ts";
 import fc from "../property.ts";
 
 describe("order", () => {
-  test("is that of a stable sort by time, without cancelled events", () => {
+  test("is that of a stable sort by time, without cancelled events", async () => {
     const plan = fc.array(fc.record({ delay: fc.integer({ min: 0, max: 8 }), cancelled: fc.boolean() }), {
       maxLength: 60,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(plan, (events) => {
         const scheduler = new Scheduler();
         const ran: number[] = [];

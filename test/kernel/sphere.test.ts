@@ -23,12 +23,12 @@ describe("distance", () => {
     expect(kilometres([50.12, 8.68], [-33.87, 151.21])).toBeCloseTo(16_482, -1);
   });
 
-  test("is symmetric, never negative, at most half the circumference, and satisfies the triangle inequality", () => {
+  test("is symmetric, never negative, at most half the circumference, and satisfies the triangle inequality", async () => {
     const place = fc.tuple(
       fc.double({ min: -90, max: 90, noNaN: true }),
       fc.double({ min: -180, max: 180, noNaN: true }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(place, place, place, (a, b, c) => {
         const direct = kilometres(a, b);
         expect(direct).toBe(kilometres(b, a));

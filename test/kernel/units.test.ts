@@ -198,13 +198,13 @@ describe("parsing", () => {
     expect(() => parseRate("5 kps")).toThrow('found the unknown unit "kps"; known: ');
   });
 
-  test("any text gives a finite number or a QuantityError", () => {
+  test("any text gives a finite number or a QuantityError", async () => {
     const part = fc.constantFrom("1", "e", "9", ".", "-", "+", " ", "s", "min", "B", "%", "KiB", "bit/s", "µ", "\n");
     const text = fc.oneof(
       fc.string(),
       fc.array(part, { maxLength: 8 }).map((parts) => parts.join("")),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(text, fc.constantFrom(parseDuration, parseSize, parseRate, parseFraction), (written, parse) => {
         try {
           expect(Number.isFinite(parse(written))).toBe(true);
@@ -292,8 +292,8 @@ describe("formatting", () => {
     expect(formatPercent(fraction)).toBe(text);
   });
 
-  test("exactly formatted values survive a round trip", () => {
-    fc.assert(
+  test("exactly formatted values survive a round trip", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 999 }), fc.constantFrom(1, 1000, 1e6), (value, unit) => {
         expect(parseDuration(formatDuration(value * unit))).toBe(value * unit);
       }),

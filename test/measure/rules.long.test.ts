@@ -68,55 +68,60 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
   };
 
   // The regional policy needs descriptors, whose versions the export does not tell apart.
-  test.skipIf(name === "regional")("a reference that reads only the events agrees on deliveries and detections", () => {
-    const fields = {
-      times: fc.uniqueArray(between(0, 299), { minLength: 6, maxLength: 6 }),
-      outages: fc.array(fc.tuple(fc.constantFrom("crash", "powerOff"), between(1, 290), between(1, 250)), {
-        minLength: 1,
-        maxLength: 2,
-      }),
-      loss: fc.constantFrom("0 %", "25 %"),
-      limit: fc.constantFrom({}, {}, { deadline: "300 ms" }),
-    };
-    holds(
-      fields,
-      ({ seed, nodes, times, outages, loss, limit }) => {
-        const comesBack = (at, down) => at + down < 300 && (!isCockroach || seed % 2 === 0);
-        const { events, untilEnd, deadlines, measured } = eventsOf({
-          seed,
-          duration: "30 s",
-          protocol: isCockroach ? { ...protocol, clientsInterval: "off" } : protocol,
-          cluster: isCockroach ? { nodes, descriptors: false, overlay: "full-mesh" } : { nodes },
-          network: { sites: { latency: "40 ms" }, loss },
-          measure: limit,
-          workload: times
-            .toSorted((a, b) => a - b)
-            .map((at, index) => ({
-              key: `k${index % 2}`,
-              from: 1 + (index % 2),
-              at: `${100 * at} ms`,
-              size: `${sizeStep * (1 + (index >> 1))} B`,
+  test.skipIf(name === "regional")(
+    "a reference that reads only the events agrees on deliveries and detections",
+    async () => {
+      const fields = {
+        times: fc.uniqueArray(between(0, 299), { minLength: 6, maxLength: 6 }),
+        outages: fc.array(fc.tuple(fc.constantFrom("crash", "powerOff"), between(1, 290), between(1, 250)), {
+          minLength: 1,
+          maxLength: 2,
+        }),
+        loss: fc.constantFrom("0 %", "25 %"),
+        limit: fc.constantFrom({}, {}, { deadline: "300 ms" }),
+      };
+      await holds(
+        fields,
+        ({ seed, nodes, times, outages, loss, limit }) => {
+          const comesBack = (at, down) => at + down < 300 && (!isCockroach || seed % 2 === 0);
+          const { events, untilEnd, deadlines, measured } = eventsOf({
+            seed,
+            duration: "30 s",
+            protocol: isCockroach ? { ...protocol, clientsInterval: "off" } : protocol,
+            cluster: isCockroach ? { nodes, descriptors: false, overlay: "full-mesh" } : { nodes },
+            network: { sites: { latency: "40 ms" }, loss },
+            measure: limit,
+            workload: times
+              .toSorted((a, b) => a - b)
+              .map((at, index) => ({
+                key: `k${index % 2}`,
+                from: 1 + (index % 2),
+                at: `${100 * at} ms`,
+                size: `${sizeStep * (1 + (index >> 1))} B`,
+              })),
+            faults: outages.map(([kind, at, down], index) => ({
+              [kind]: 2 + index,
+              at: `${100 * at + 20} ms`,
+              ...(comesBack(at, down) && { restart: `${100 * down} ms` }),
             })),
-          faults: outages.map(([kind, at, down], index) => ({
-            [kind]: 2 + index,
-            at: `${100 * at + 20} ms`,
-            ...(comesBack(at, down) && { restart: `${100 * down} ms` }),
-          })),
-        });
-        expect(measured.dissemination.account).toMatchObject(referenceDeliveries(events, deadlines));
-        if (isModule || (isCockroach && seed % 2 === 0)) return;
-        const { account, longestOutage } = referenceDetections(untilEnd, deadlines, protocol.preset === "dskit");
-        expect(measured.detection.account).toMatchObject(account);
-        expect([longestOutage, null]).toContain((measured.protocol?.views.dead ?? measured.detection.connections).max);
-      },
-      60,
-      8,
-    );
-  });
+          });
+          expect(measured.dissemination.account).toMatchObject(referenceDeliveries(events, deadlines));
+          if (isModule || (isCockroach && seed % 2 === 0)) return;
+          const { account, longestOutage } = referenceDetections(untilEnd, deadlines, protocol.preset === "dskit");
+          expect(measured.detection.account).toMatchObject(account);
+          expect([longestOutage, null]).toContain(
+            (measured.protocol?.views.dead ?? measured.detection.connections).max,
+          );
+        },
+        60,
+        8,
+      );
+    },
+  );
 
-  test("a node that is cut off for good never meets `delivered: 100 %`, even if it crashes", () => {
+  test("a node that is cut off for good never meets `delivered: 100 %`, even if it crashes", async () => {
     const cuts = [{ linkDown: { nodes: 3 } }, { partition: [] }, { pause: 3 }];
-    holds(
+    await holds(
       { cut: fc.constantFrom(...cuts), at: between(0, 10), crashes: fc.boolean() },
       ({ cut, at, crashes, ...size }) => {
         const others = Array.from({ length: size.nodes }, (_, index) => index + 1).filter((id) => id !== 3);
@@ -129,8 +134,8 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
     );
   });
 
-  test("a growing backlog never looks healthy, is named, and leaves the wire bytes within the uplinks", () => {
-    holds(
+  test("a growing backlog never looks healthy, is named, and leaves the wire bytes within the uplinks", async () => {
+    await holds(
       { rate: between(4, 15), duration: between(15, 30) },
       ({ rate, duration, ...size }) => {
         const network = { sites: { latency: "1 ms" }, host: { up: `${rate} kbit/s` } };
@@ -149,8 +154,8 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
     );
   });
 
-  test.each(["downlink", "link", "degraded"])("wire bytes stay within a saturated %s, which is named", (kind) => {
-    holds(
+  test.each(["downlink", "link", "degraded"])("wire bytes stay within a saturated %s, which is named", async (kind) => {
+    await holds(
       { kbits: between(8, 15), end: between(12_000, 16_000) },
       ({ kbits, end, ...size }) => {
         const rate = `${kbits} kbit/s`;
@@ -176,7 +181,7 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
   });
 
   // memberlist stops after a few transmissions, and so misses a node now and then.
-  test.runIf(isCockroach || isModule)("a healthy cluster meets it, wherever the run ends", () => {
+  test.runIf(isCockroach || isModule)("a healthy cluster meets it, wherever the run ends", async () => {
     const fields = {
       nodes: between(2, 12),
       end: between(4000, 14_000),
@@ -184,7 +189,7 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
       loss: fc.constantFrom("0 %", "2 %"),
       overlay: fc.constantFrom("self-organizing", ...(name === "regional" ? [] : ["self-organizing", "line", "star"])),
     };
-    holds(
+    await holds(
       fields,
       ({ end, latency, loss, overlay, ...size }) => {
         const more = {
@@ -200,7 +205,7 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
     );
   });
 
-  test("a steady rate is within 15 % of that of a run ten times as long, and the advised duration gives one", () => {
+  test("a steady rate is within 15 % of that of a run ten times as long, and the advised duration gives one", async () => {
     const fields = {
       duration: between(5, 45),
       every: fc.constantFrom(1, 3, 7, 20),
@@ -208,7 +213,7 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
       phase: fc.constantFrom("fixed", "random"),
     };
     let compared = 0;
-    holds(
+    await holds(
       fields,
       ({ duration, every, at, phase, ...size }) => {
         // Serf's push/pull grows for 512 events, which at a low rate would take hours.

@@ -135,9 +135,9 @@ describe("bandwidth", () => {
     expect(world.accepted[0]!.heard.map(({ time }) => time)).toEqual(new Array(5).fill(10 * millisecond));
   });
 
-  test("a queue is busy for as long as its messages take, and never sends early", () => {
+  test("a queue is busy for as long as its messages take, and never sends early", async () => {
     const sends = fc.array(fc.record({ gap: fc.nat(3000), bytes: fc.nat(1000) }), { maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(sends, (sends) => {
         const queue = new HostQueue(8e9);
         let now = 0;

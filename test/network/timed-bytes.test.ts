@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { TimedBytes } from "../../src/network/tcp/timed-bytes.ts";
 import fc from "../property.ts";
 
-test("rings that grow side by side are each first in, first out", () => {
+test("rings that grow side by side are each first in, first out", async () => {
   const step = fc.record({ which: fc.nat(2), pushes: fc.nat(9), shifts: fc.nat(7) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 30, size: "max" }), (steps) => {
       const all = [0, 1, 2].map(() => ({ ring: new TimedBytes(), model: [] as number[] }));
       let time = 2 ** 40;

@@ -3,8 +3,8 @@ import { Scheduler } from "../../src/kernel/scheduler.ts";
 import { Timeouts } from "../../src/network/tcp/timeouts.ts";
 import fc from "../property.ts";
 
-test("timeouts in a list fire when the scheduler's own timers would", () => {
-  fc.assert(
+test("timeouts in a list fire when the scheduler's own timers would", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(30), fc.nat(20))), (plan) => {
       const scheduler = new Scheduler();
       const timeouts = new Timeouts(scheduler, 21);

@@ -79,7 +79,7 @@ export function describeApplications(project: string): void {
         noEmit: true,
         allowJs: true,
         module: "nodenext",
-        target: "es2023",
+        target: "es2025",
         types: [],
       };
       const files = ["application.ts", "service-registry/registry.mjs"];

@@ -8,8 +8,7 @@ import { commandIn, filesUnder, run } from "./support.ts";
 
 // Installing from git installs all of gossipsim's tools, and pnpm has to be fetched, so those two run only before a release.
 
-/** The last major version that runs on Node.js 20. */
-const pnpm = ["npx", "--yes", "pnpm@10.34.9"];
+const pnpm = ["npx", "--yes", "pnpm@12.31.0"];
 const npm = ["npm", "install", "--prefer-offline", "--no-audit", "--no-fund"];
 
 const program = `
@@ -66,7 +65,7 @@ export function describeInstallations(folder: string, tarball: () => string): vo
       const jobs = ["compare scenario.yaml --seed 1 --vary cluster.overlay=ring,star", "check --update", "check"];
       for (const job of isRelease ? jobs : []) await succeeds(project, [...gossipsim, ...job.split(" ")]);
 
-      const compilerOptions = { strict: true, skipLibCheck: false, module: "nodenext", target: "es2023", types: [] };
+      const compilerOptions = { strict: true, skipLibCheck: false, module: "nodenext", target: "es2025", types: [] };
       writeFileSync(join(project, "program.ts"), program);
       writeFileSync(join(project, "tsconfig.json"), JSON.stringify({ compilerOptions, files: ["program.ts"] }));
       await succeeds(project, ["node", join(repository, "node_modules/typescript/bin/tsc"), "-p", "."]);

@@ -27,9 +27,9 @@ test.each([
 
 test.each(["v1", "v2"] as const)(
   "protobufjs reads from our bytes what we encoded, and what we decode, in dialect %s",
-  (dialect) => {
+  async (dialect) => {
     const codec = new Codec(dialect);
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryRequest(dialect), arbitraryResponse(dialect), (request, response) => {
         const [asked, answered] = [codec.encodeRequest(request), codec.encodeResponse(response)];
         for (const ours of [request, codec.decodeRequest(asked, request.kind)])

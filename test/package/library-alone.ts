@@ -40,7 +40,7 @@ export function describeLibraryAlone(folder: string): void {
     });
 
     test("compiles strictly in a TypeScript service, which runs real nodes", async () => {
-      const compilerOptions = { strict: true, skipLibCheck: false, module: "nodenext", target: "es2023", types: [] };
+      const compilerOptions = { strict: true, skipLibCheck: false, module: "nodenext", target: "es2025", types: [] };
       writeFileSync(join(project, "service.ts"), service);
       writeFileSync(join(project, "tsconfig.json"), JSON.stringify({ compilerOptions, files: ["service.ts"] }));
       const compiler = join(repository, "node_modules/typescript/bin/tsc");

@@ -214,7 +214,7 @@ describe("the types", () => {
     ["nodenext", "nodenext"],
     ["bundler", "esnext"],
   ])("compile strictly, those of libraries included, with the resolution %s", async (moduleResolution, module) => {
-    const compilerOptions = { strict: true, noEmit: true, skipLibCheck: false, target: "es2023", types: [] };
+    const compilerOptions = { strict: true, noEmit: true, skipLibCheck: false, target: "es2025", types: [] };
     const config = { compilerOptions: { ...compilerOptions, module, moduleResolution }, files: ["consumer.ts"] };
     writeFileSync(join(project, "consumer.ts"), consumer);
     writeFileSync(join(project, `tsconfig.${module}.json`), JSON.stringify(config));

@@ -97,7 +97,7 @@ test.each([
   { idleTimers: 0, numRuns: cases(1000, 30) },
   // Enough for the queue to prefetch.
   { idleTimers: 6000, numRuns: cases(30, 3) },
-])("calls equal those of a plain host, beside $idleTimers idle timers a node", { tags: "slow" }, (options) => {
+])("calls equal those of a plain host, beside $idleTimers idle timers a node", { tags: "slow" }, async (options) => {
   const simulated = (start: Start) => {
     const protocol = {
       name: "scripted",
@@ -108,7 +108,7 @@ test.each([
     };
     return simulate(scenario, { protocol, seed: 1 }).measurements.bytes.receivedPerNode;
   };
-  fc.assert(
+  await fc.assert(
     fc.property(scripts, (script) => {
       expect(logOf(script, simulated)).toEqual(logOf(script, reference));
     }),

@@ -57,9 +57,9 @@ describe("a baseline", () => {
     }
   });
 
-  it("survives a round trip with any keys and values", () => {
+  it("survives a round trip with any keys and values", async () => {
     const values = fc.oneof(fc.double({ noNaN: true, noDefaultInfinity: true }), fc.constant(null), fc.integer());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(fc.string({ unit: "grapheme" }), values, { minKeys: 1 }), (metrics) => {
         const named = Object.fromEntries(Object.entries(metrics).map(([key, value]) => [`infos.bytes.${key}`, value]));
         const recorded = makeRecord(makeRun(1, named));
@@ -96,8 +96,8 @@ describe("a baseline", () => {
     for (let length = 0; length < text.length - 1; length++) expect(problem(text.slice(0, length))).not.toBe("none");
   });
 
-  it("detects any modification", () => {
-    fc.assert(
+  it("detects any modification", async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: text.length - 1 }), fc.constantFrom("0", "7", "x", " ", ""), (at, instead) => {
         const modified = text.slice(0, at) + instead + text.slice(at + 1);
         fc.pre(modified.trimEnd() !== text.trimEnd());

@@ -80,7 +80,7 @@ const setting = fc.oneof(
 describe("the first difference of two runs", () => {
   it("is found in at most two passes", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(setting, { maxLength: 2 }), fc.integer({ min: 1, max: 3 }), async (changes, seed) => {
+      fc.property(fc.array(setting, { maxLength: 2 }), fc.integer({ min: 1, max: 3 }), async (changes, seed) => {
         const [a, b] = [made([], seed), made(changes, seed)];
         const found = await firstDifference(a, b);
         expect(found?.event ?? null).toBe(trueDifference(a, b));

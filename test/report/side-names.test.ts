@@ -44,9 +44,9 @@ test("files are named by the part in which their paths differ", () => {
   expect(namesOf(set("cluster.overlay.file=g/a.csv"), set("cluster.overlay.file=g/b.csv"))).toEqual(["a.csv", "b.csv"]);
 });
 
-test("any distinct values give distinct names", () => {
+test("any distinct values give distinct names", async () => {
   const value = fc.string({ unit: fc.constantFrom(..."{}[]:,*&!\"'/.=a1%"), maxLength: 10 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(value, { minLength: 2, maxLength: 8 }), (values) => {
       expect(new Set(namesOf(...values.map((one) => set(`a.b=${one}`)))).size).toBe(values.length);
     }),

@@ -73,8 +73,8 @@ const races = [
   seed,
 }));
 
-test("with `descriptors: auto`, the user's times and steady bytes are within 2 % of the full run's", () => {
-  const sample = fc.sample(worlds, { seed: sampleSeed, numRuns: isRelease ? 600 : 100, unbiased: true });
+test("with `descriptors: auto`, the user's times and steady bytes are within 2 % of the full run's", async () => {
+  const sample = await fc.sample(fc.noBias(worlds), { seed: sampleSeed, numRuns: isRelease ? 600 : 100 });
   const misses: string[] = [];
   let omitted = 0;
   for (const world of [...races, ...sample]) {

@@ -146,7 +146,7 @@ describe("random graphs", () => {
     expect(latency[1 * 7 + 6]).toBe(42_000_000);
   });
 
-  test("any topology is connected, or one line says why not", () => {
+  test("any topology is connected, or one line says why not", async () => {
     const count = fc.integer({ min: 1, max: 40 });
     const shape = fc.oneof(
       fc.constantFrom("star", "ring", "line", "grid", "full-mesh"),
@@ -158,7 +158,7 @@ describe("random graphs", () => {
       fc.integer({ min: 1, max: 9 }).map((links) => `{ barabasi-albert: ${links} }`),
       fc.integer({ min: 1, max: 9 }).map((regions) => `{ regions: { count: ${regions}, latency: 9 ms } }`),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(shape, count, (generate, sites) => {
         const text = scenario(generate, sites, ", latency: 1 ms");
         let latency: readonly number[];

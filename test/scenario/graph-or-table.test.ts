@@ -130,7 +130,7 @@ function latencyIn(graph: DirectedGraph, a: string, b: string): number {
   return path.slice(1).reduce((sum, next, at) => sum + graph.getEdgeAttribute(path[at], next, "weight"), 0);
 }
 
-test("a random file gives the same network as a graph and as a table", { tags: "slow" }, () => {
+test("a random file gives the same network as a graph and as a table", { tags: "slow" }, async () => {
   const property = fc.property(files, ({ nodes, separator, prefix, unit: [heading, factor], extras }) => {
     const rows = nodes.flatMap((edges, node) =>
       edges.flatMap(([earlier, samples]) =>
@@ -170,7 +170,7 @@ test("a random file gives the same network as a graph and as a table", { tags: "
       for (const column of extras) expect(ignored.includes(column), text).toBe(/probe|carrier/.test(column));
     }
   });
-  fc.assert(property, { numRuns: 150 });
+  await fc.assert(property, { numRuns: 150 });
 });
 
 test.for([asGraph, asTable])("repeated rows give their means, also to a direction without rows: %o", (read) => {

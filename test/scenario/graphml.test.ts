@@ -418,9 +418,9 @@ describe("the bundled research network", () => {
     ]);
   });
 
-  test("gives a plausible network or a one-line error after any mutation", { tags: "slow" }, () => {
+  test("gives a plausible network or a one-line error after any mutation", { tags: "slow" }, async () => {
     const lines = text.split("\n");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(mutation(lines.length), { minLength: 1, maxLength: 6 }), fields, (mutations, options) => {
         const mangled = mutations.reduce((all, mutate) => mutate(all), lines).join("\n");
         expectSense(mangled, options);
@@ -429,8 +429,8 @@ describe("the bundled research network", () => {
     );
   });
 
-  test("and after truncation at any place", () => {
-    fc.assert(
+  test("and after truncation at any place", async () => {
+    await fc.assert(
       fc.property(fc.nat(text.length), fields, (length, options) => expectSense(text.slice(0, length), options)),
       { numRuns: cases(100) },
     );

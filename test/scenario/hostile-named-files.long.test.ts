@@ -156,11 +156,11 @@ const formats: readonly (readonly [string, string, fc.Arbitrary<string>])[] = [
 const count = cases(2000, 40);
 
 describe("any file that a scenario refers to is read, or refused in short lines", () => {
-  test.each(formats)("%s", (name, line, texts) => {
+  test.each(formats)("%s", async (name, line, texts) => {
     const join = name === "a join list" ? ", join: { file: file }" : "";
     const scenario = `name: x\nduration: 3 s\ncluster: { nodes: 3${join} }\n${line}\n`;
     const seen = { read: 0, refused: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         const expectInTime = releaseTimeLimit(2);
         try {

@@ -24,12 +24,12 @@ describe("gaps in a table", () => {
     expect(() => filled([1, 5, _], [5, 1, _], [_, _, 1])).toThrow('no latency between "a" and "c"');
   });
 
-  test("an unknown pair gets the length of graphology's shortest path", () => {
+  test("an unknown pair gets the length of graphology's shortest path", async () => {
     const row = fc.array(fc.option(fc.integer({ min: 1, max: 99 }), { nil: _, freq: 2 }), {
       minLength: 5,
       maxLength: 5,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(row, { minLength: 5, maxLength: 5 }), (matrix) => {
         // A chain keeps the sites connected.
         for (let site = 1; site < 5; site++) matrix[site]![site - 1] ??= 50;

@@ -142,9 +142,9 @@ describe("replayed outages", () => {
     expect(() => replayed(text)).toThrow(message);
   });
 
-  test("dates agree with JavaScript's", () => {
+  test("dates agree with JavaScript's", async () => {
     const agrees = (ms: number) => microsecondsOfDate(new Date(ms).toISOString()) === 1000 * ms;
-    fc.assert(fc.property(fc.integer({ min: 0, max: 5e12 }), agrees), { numRuns: 1000 });
+    await fc.assert(fc.property(fc.integer({ min: 0, max: 5e12 }), agrees), { numRuns: 1000 });
   });
 });
 

@@ -9,9 +9,9 @@ const text = "name: g\nduration: 9 s\ncluster: { overlay: { file: g.txt } }\nnet
 const scenarioOf = (rows: string[][], ...overrides: string[]) =>
   parseScenario({ file: "g.yaml", text, overrides, read: () => rows.map((row) => row.join(" ")).join("\n") });
 
-test("in version 2, the order of a graph's rows and columns changes nothing", { tags: "slow" }, () => {
+test("in version 2, the order of a graph's rows and columns changes nothing", { tags: "slow" }, async () => {
   const { cluster } = scenarioOf(edges, "version=2");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.shuffledSubarray(edges, { minLength: edges.length }), fc.nat(63), (rows, flips) => {
       const other = scenarioOf(
         rows.map((row, at) => ((flips >> at) & 1 ? row.toReversed() : row)),

@@ -517,8 +517,8 @@ describe("any text gives a scenario or a ScenarioError, with one line for each m
     }),
   );
 
-  test("mutated scenarios", { tags: "slow" }, () => {
-    fc.assert(
+  test("mutated scenarios", { tags: "slow" }, async () => {
+    await fc.assert(
       fc.property(fc.array(edit, { minLength: 1, maxLength: 4 }), (edits) => {
         check(edits.reduce((text, { at, cut, put }) => text.slice(0, at) + put + text.slice(at + cut), full));
       }),
@@ -526,7 +526,7 @@ describe("any text gives a scenario or a ScenarioError, with one line for each m
     );
   });
 
-  test("values of the wrong type in every place", { tags: "slow" }, () => {
+  test("values of the wrong type in every place", { tags: "slow" }, async () => {
     const value = fc.constantFrom(
       "[]",
       "{}",
@@ -544,7 +544,7 @@ describe("any text gives a scenario or a ScenarioError, with one line for each m
       "'1 s'",
     );
     const lineIndex = fc.nat(lines.length - 2);
-    fc.assert(
+    await fc.assert(
       fc.property(lineIndex, value, (index, put) => {
         const changed = lines.with(index, lines[index]!.replace(/: .*$/, `: ${put}`));
         check(changed.join("\n"));
@@ -553,7 +553,7 @@ describe("any text gives a scenario or a ScenarioError, with one line for each m
     );
   });
 
-  test("assignments", { tags: "slow" }, () => {
+  test("assignments", { tags: "slow" }, async () => {
     const path = fc.constantFrom(
       "seed",
       "cluster",
@@ -568,7 +568,7 @@ describe("any text gives a scenario or a ScenarioError, with one line for each m
     const assignment = fc
       .tuple(path, fc.constantFrom("=", "", "==", ".0=", ".x="), piece)
       .map((parts) => parts.join(""));
-    fc.assert(
+    await fc.assert(
       fc.property(assignment, (written) => check(full, [written])),
       { numRuns: cases(1000) },
     );

@@ -12,8 +12,8 @@ const links = fc.uniqueArray(fc.record({ from: site, to: site, latency: fc.integ
   size: "max",
 });
 
-test("shortest paths are as long as those of graphology", () => {
-  fc.assert(
+test("shortest paths are as long as those of graphology", async () => {
+  await fc.assert(
     fc.property(links, (drawn) => {
       const graph = new DirectedGraph();
       const sites = Array.from({ length: count }, (_, index) => graph.addNode(index));

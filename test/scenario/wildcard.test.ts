@@ -18,10 +18,10 @@ test.each([
   expect(wildcard(pattern)(text)).toBe(fits);
 });
 
-test("agrees with a regular expression", () => {
+test("agrees with a regular expression", async () => {
   const text = fc.string({ unit: fc.constantFrom("a", "b", ":"), maxLength: 12 });
   const pattern = fc.string({ unit: fc.constantFrom("a", "b", ":", "*"), maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(pattern, text, (pattern, text) => {
       expect(wildcard(pattern)(text)).toBe(new RegExp(`^${pattern.replaceAll("*", ".*")}$`).test(text));
     }),

@@ -107,8 +107,8 @@ const workOf = (depth: number): fc.Arbitrary<Work> => {
   return fc.record({ cost: fc.nat(3), starts: next, submits: next });
 };
 
-it("does with one of them what a single core does", () => {
-  fc.assert(
+it("does with one of them what a single core does", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(20), workOf(3)), { maxLength: 8 }), (arrivals) => {
       const [one, single] = [machine(1), machine(1, (scheduler) => new SingleCore(scheduler, new ArrivalOrder()))].map(
         ({ scheduler, processor, done, job, run }) => {

@@ -105,7 +105,7 @@ class FaultWatch extends ConnectionWatch {
 
 function isConnected(nodes, edges) {
   const reached = new Set(nodes.slice(0, 1));
-  for (let size = 0; size < reached.size; ) {
+  for (let size = 0; size < reached.size;) {
     size = reached.size;
     for (const [a, b] of edges) if (reached.has(a) || reached.has(b)) reached.add(a).add(b);
   }

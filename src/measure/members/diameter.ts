@@ -149,7 +149,7 @@ class Graph {
     }
     this.#count = from.length;
     const levels = [];
-    for (let first = 0; first < this.#count; ) {
+    for (let first = 0; first < this.#count;) {
       const level = this.#levelFrom(first);
       levels.push(level);
       first = this.#count;

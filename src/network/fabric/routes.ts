@@ -29,7 +29,7 @@ export class Routes {
    */
   links(from: number, to: number): number[] {
     const path: number[] = [];
-    for (let at = from; at !== to; ) {
+    for (let at = from; at !== to;) {
       const link = assertDefined(this.#first[at * this.#siteCount + to]);
       path.push(link);
       at = assertDefined(this.#links[link]).to;

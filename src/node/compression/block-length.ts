@@ -14,7 +14,7 @@ export function snappyBlockLength(data: Uint8Array): number {
   let length = size < 128 ? 1 : size < 16_384 ? 2 : 3;
   let emitted = 0;
   // The step grows while nothing matches.
-  for (let at = 1, skip = 32; at + (skip >> 5) <= size - inputMargin; ) {
+  for (let at = 1, skip = 32; at + (skip >> 5) <= size - inputMargin;) {
     let candidate = exchange(data, at, bits);
     if (wordAt(data, candidate) !== wordAt(data, at)) {
       // The position right after a copy is an extra try.

@@ -39,7 +39,7 @@ export function decompressFrames(frames: Uint8Array, maxLength: number): Uint8Ar
   const input = Buffer.from(frames.buffer, frames.byteOffset, frames.length);
   const parts: Uint8Array[] = [];
   let length = 0;
-  for (let at = 0; at < input.length; ) {
+  for (let at = 0; at < input.length;) {
     if (at + headLength > input.length) throw damaged("a chunk without a length");
     const type = input.readUInt8(at);
     const end = at + headLength + input.readUIntLE(at + 1, 3);

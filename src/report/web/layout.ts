@@ -54,7 +54,7 @@ export function layoutNodes(placement: Placement): Layout {
   if (circles.length > 1) enlarge(circles, width, height);
   // Sites that do not find room beside each other become smaller, with their nodes.
   const sizes = circles.map(({ radius }) => radius);
-  for (let size = 1; !spread(circles, width, height) && size > 0.6 && circles.length <= maxNamedSites; ) {
+  for (let size = 1; !spread(circles, width, height) && size > 0.6 && circles.length <= maxNamedSites;) {
     size *= 0.93;
     for (const [site, circle] of circles.entries()) circle.radius = size * (sizes[site] ?? 0);
     nodeRadius = Math.max(1.5, 0.96 * nodeRadius);

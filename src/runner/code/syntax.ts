@@ -1,7 +1,7 @@
 // What the passes over a user's source share: the parser, edits of text, and the places of errors.
 
 import { createRequire } from "node:module";
-import type { Options, Parser, Program } from "acorn";
+import type { Options, Program } from "acorn";
 
 interface Libraries {
   acorn: typeof import("acorn");
@@ -24,32 +24,10 @@ export interface SourceFile {
   readonly text: string;
 }
 
-let parser: typeof Parser | undefined;
-
-/** What acorn's plugins use of it. */
-interface Extensible {
-  type: unknown;
-  isContextual(word: string): boolean;
-  canInsertSemicolon(): boolean;
-  parseWithClause(): unknown;
-}
-
-/** Node.js 20 still takes `assert { type: "json" }` for `with { type: "json" }`. */
-function withImportAssertions(Base: new () => Extensible): unknown {
-  return class extends Base {
-    override parseWithClause(): unknown {
-      if (this.isContextual("assert") && !this.canInsertSemicolon())
-        this.type = Object(library("acorn").tokTypes)._with;
-      return super.parseWithClause();
-    }
-  };
-}
-
 /** Throws a `SyntaxError` whose stack has the place. */
 export function parse(source: SourceFile, options: Omit<Options, "ecmaVersion">): Program {
-  parser ??= library("acorn").Parser.extend(withImportAssertions as never);
   try {
-    return parser.parse(source.text, { ecmaVersion: "latest", ranges: true, ...options });
+    return library("acorn").parse(source.text, { ecmaVersion: "latest", ranges: true, ...options });
   } catch (cause) {
     const { message, pos } = cause as Error & { pos: number };
     throw placed(new SyntaxError(message.replace(/ \(\d+:\d+\)$/, "")), placeIn(source, pos));

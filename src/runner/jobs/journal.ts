@@ -168,7 +168,7 @@ export class JournalWriter<Entry extends Keyed> {
     try {
       // In one call: `appendFile` writes in pieces, between which another writer's lines would land.
       const bytes = Buffer.from(lines);
-      for (let done = 0; done < bytes.length; ) done += (await this.#file.write(bytes, done)).bytesWritten;
+      for (let done = 0; done < bytes.length;) done += (await this.#file.write(bytes, done)).bytesWritten;
       await this.#file.datasync();
     } catch (error) {
       throw fileError(error, `cannot write to ${this.#shown}`);

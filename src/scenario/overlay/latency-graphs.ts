@@ -53,7 +53,7 @@ function nearestTiers(
 ): number[][] {
   const tiers: number[][] = [];
   let left = Array.from(bySite, ([other, nodes]) => ({ nodes, distance: roundTrip(site, other) }));
-  for (let found = 0; found < wanted && left.length > 0; ) {
+  for (let found = 0; found < wanted && left.length > 0;) {
     const least = left.reduce((least, { distance }) => Math.min(least, distance), Number.POSITIVE_INFINITY);
     const tier = left.filter(({ distance }) => distance === least).flatMap(({ nodes }) => nodes);
     left = left.filter(({ distance }) => distance > least);

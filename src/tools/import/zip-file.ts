@@ -72,7 +72,7 @@ function archiveLength(file: number): number {
   // The end record has 22 bytes and a comment of up to 64 KiB.
   const start = Math.max(0, size - 22 - 0xffff);
   const tail = readRange(file, start, size);
-  const end = tail.lastIndexOf("PK\x05\x06", undefined, "latin1");
+  const end = tail.lastIndexOf("PK\x05\x06", "latin1");
   if (end < 0 || end + 22 > tail.length) throw new UnsuitableFile("a zip archive whose end is missing");
   return Math.min(size, start + end + 22 + tail.readUInt16LE(end + 20));
 }

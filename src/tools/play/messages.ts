@@ -72,5 +72,4 @@ export type PlayOutcome =
   | { readonly kind: "invalid" | "large" | "failed"; readonly problem: string; readonly mistakes?: readonly Mistake[] };
 
 export type PlayProgress =
-  | { readonly kind: "valid"; readonly outline: PlayOutline }
-  | { readonly kind: "progress"; readonly share: number };
+  { readonly kind: "valid"; readonly outline: PlayOutline } | { readonly kind: "progress"; readonly share: number };

@@ -200,7 +200,7 @@ export interface HandleFactory {
 export function replaceHandles(factory: HandleFactory): void {
   // A socket shows what it does to a handle that it is given.
   const sample: Members = {};
-  const socket = new net.Socket({ handle: sample, manualStart: true } as net.SocketConstructorOpts);
+  const socket = new net.Socket(Object({ handle: sample, manualStart: true }));
   const owner = symbolOn(sample, "owner_symbol");
   replaceClientHandles(factory, socket, (self) => ({ [owner]: self, onread: sample.onread }));
   // `resetAndDestroy` takes nothing but a TCP handle.
@@ -306,8 +306,7 @@ export function blockNativeHandles(refuse: (what: string) => never): void {
 function inlineCompression(factory: HandleFactory): void {
   const callbacks = new WeakMap<object, Method>();
   for (const name of ["Deflate", "BrotliCompress", "BrotliDecompress", "ZstdCompress", "ZstdDecompress"]) {
-    const sample = Reflect.get(zlib, `create${name}`)?.();
-    if (sample === undefined) continue;
+    const sample = Reflect.get(zlib, `create${name}`)();
     const handles = Object.getPrototypeOf(sample._handle);
     const { write } = handles;
     sample.close();

@@ -17,9 +17,7 @@ export type ProgramOrder =
     };
 
 export type ProgramMessage =
-  | { readonly progress: Parameters<OnProgress> }
-  | { readonly value: unknown }
-  | { readonly error: unknown };
+  { readonly progress: Parameters<OnProgress> } | { readonly value: unknown } | { readonly error: unknown };
 
 export interface ProgramTaskResult {
   readonly result: unknown;

@@ -31,7 +31,7 @@ export const verify: Command = {
   examples: [
     ["verify small-cluster", "in two threads, measured or not: are the events the same?"],
     ["verify small-cluster --wire encoded", "also with messages as bytes"],
-    ["verify small-cluster --node /opt/node24/bin/node", "also compare with another version of Node.js"],
+    ["verify small-cluster --node /opt/node/bin/node", "also compare with another version of Node.js"],
     ["verify small-cluster --record here.json", "on one machine, and then on another:"],
     ["verify small-cluster --against here.json", "the same on both?"],
   ],

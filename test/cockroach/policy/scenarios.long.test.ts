@@ -243,7 +243,7 @@ describe("a user's policy", () => {
     }
   });
 
-  test("P2: that answers at random keeps the invariants, and its cluster converges", () => {
+  test("P2: that answers at random keeps the invariants, and its cluster converges", async () => {
     const policy: GossipPolicy = {
       name: "random",
       start(node) {
@@ -271,6 +271,6 @@ describe("a user's policy", () => {
     const property = fc.property(fc.nat(), (seed) => {
       expect(simulate(scenario, { seed, policy }).measurements.invariants).toBeNull();
     });
-    fc.assert(property, { numRuns: isRelease ? cases(200) : 3 });
+    await fc.assert(property, { numRuns: isRelease ? cases(200) : 3 });
   });
 });

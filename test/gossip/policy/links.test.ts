@@ -4,7 +4,7 @@ import { PeerViews } from "../../../src/gossip/store/peer-view.ts";
 import { emptyDelta } from "../../../src/gossip/store/records/info-table.ts";
 import { StampList } from "../../../src/gossip/wire/message-stamps.ts";
 import type { Request } from "../../../src/gossip/wire/messages.ts";
-import fc, { cases } from "../../property.ts";
+import fc, { cases, endless } from "../../property.ts";
 import { responseFrom } from "../conversation.ts";
 import { addressOf, second, TestNode } from "../support.ts";
 import { announcing, clientOf, current, infoOf, ms, nodeWith, pacedBy } from "./support.ts";
@@ -17,7 +17,7 @@ function relay(policy: LinkPolicy, announced: string | null = "test") {
   return { node, peer: clientOf(node, 2, announced), source: clientOf(node, 3), clock: node.environment };
 }
 
-test("P2: whatever a policy answers, no info overtakes an older one of its origin, and all arrive", () => {
+test("P2: whatever a policy answers, no info overtakes an older one of its origin, and all arrive", async () => {
   const time = fc.oneof(
     fc.integer({ min: -second, max: 3 * second }),
     fc.constantFrom(0, 0.5, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY, 1e300),
@@ -30,9 +30,9 @@ test("P2: whatever a policy answers, no info overtakes an older one of its origi
     hasElsewhere: fc.constantFrom(false, false, false, true),
   });
   const answers = fc.record({
-    times: fc.infiniteStream(time),
-    yes: fc.infiniteStream(fc.boolean()),
-    stamps: fc.infiniteStream(fc.constantFrom<StampChoice>("changed", "unimplied", "none")),
+    times: endless(time),
+    yes: endless(fc.boolean()),
+    stamps: endless(fc.constantFrom<StampChoice>("changed", "unimplied", "none")),
   });
   const property = fc.property(fc.array(step, { maxLength: 25 }), answers, fc.boolean(), (steps, drawn, isShared) => {
     const adversary: LinkPolicy = {
@@ -70,7 +70,7 @@ test("P2: whatever a policy answers, no info overtakes an older one of its origi
     node.gossip.dispose();
     expect(node.records.sizes).toEqual({ facts: 0, messages: 0, stamps: 0 });
   });
-  fc.assert(property, { numRuns: cases(1000, 40) });
+  await fc.assert(property, { numRuns: cases(1000, 40) });
 });
 
 test("P2: an urgent info takes along what waits of its origin, and nothing else", () => {

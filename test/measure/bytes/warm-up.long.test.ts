@@ -30,7 +30,7 @@ function shown(fields: object, options = {}) {
   };
 }
 
-test("the table adds up over the window in its heading, and the warm-up has the other bytes", () => {
+test("the table adds up over the window in its heading, and the warm-up has the other bytes", async () => {
   const worlds = fc.record({
     version: fc.constantFrom({ version: 2 }, { version: 2, duration: "19.5 s" }, { name: "old", duration: "11.5 s" }),
     nodes: fc.integer({ min: 3, max: 12 }),
@@ -66,7 +66,7 @@ test("the table adds up over the window in its heading, and the warm-up has the 
       -1,
     );
   });
-  fc.assert(property, { numRuns: cases(400) });
+  await fc.assert(property, { numRuns: cases(400) });
 });
 
 test("silence before the workload does not lower the busiest node", () => {

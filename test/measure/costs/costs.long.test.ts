@@ -17,7 +17,7 @@ function shown(fields, options = {}) {
   return { ...withKindMetrics(run), cells: Object.fromEntries(rows.map(({ label, cells }) => [label, cells[0]])) };
 }
 
-test("updates, background and start-up add up to all bytes sent, and follow the messages", () => {
+test("updates, background and start-up add up to all bytes sent, and follow the messages", async () => {
   const protocols = [...new Set([...boundedProtocols, ...repairingProtocols])];
   const fault = fc.constantFrom(
     { crash: 2, restart: "2 s" },
@@ -67,7 +67,7 @@ test("updates, background and start-up add up to all bytes sent, and follow the 
     expect(Math.abs(metrics["bytes.backgroundWireRate"] * seconds - costs.background)).toBeLessThan(2);
     if (metrics["dissemination.deliveries"] > 0) expect(costs.updates).toBeGreaterThan(0);
   });
-  fc.assert(property, { numRuns: cases(600) });
+  await fc.assert(property, { numRuns: cases(600) });
 });
 
 // The whole benchmark is `npm run bench -- update-cost`, which allows a tenth to miss.

@@ -18,8 +18,8 @@ describe("the digest trail", () => {
     expect(courseOf([])).toEqual({ events: 0, marks: "" });
   });
 
-  it("locates an early divergence exactly, and a later one within a sixteenth of the events before it", () => {
-    fc.assert(
+  it("locates an early divergence exactly, and a later one within a sixteenth of the events before it", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 3000 }), fc.nat(), (length, random) => {
         const nodes = range(length);
         const at = random % length;
@@ -32,8 +32,8 @@ describe("the digest trail", () => {
     );
   });
 
-  it("finds the end of the shorter of two runs", () => {
-    fc.assert(
+  it("finds the end of the shorter of two runs", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 2000 }), fc.integer({ min: 1, max: 50 }), (length, more) => {
         const [short, long] = [courseOf(range(length)), courseOf(range(length + more))];
         const divergence = divergenceOf(short, long)!;

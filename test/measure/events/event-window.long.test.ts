@@ -47,10 +47,10 @@ describe("a replayed window of a run", () => {
     expect(replayWindow(scenario, 1, "encoded", everything)).toEqual(replayWindow(scenario, 1, "counted", everything));
   });
 
-  it("shows the same events whatever the window", () => {
+  it("shows the same events whatever the window", async () => {
     const scenario = worlds["with a crash"]!();
     const { digests } = replayWindow(scenario, 1, "counted", everything);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: digests.length + 50 }), fc.nat({ max: 100 }), (from, more) => {
         const part = replayWindow(scenario, 1, "counted", { from, to: from + more });
         expect(part.digests).toEqual(digests.slice(from - 1, from + more));

@@ -27,7 +27,7 @@ test.each([
 });
 
 describe("the worst single crash", () => {
-  test("is what removing each node in turn finds, in any graph", () => {
+  test("is what removing each node in turn finds, in any graph", async () => {
     const pairs = fc.array(fc.tuple(fc.nat(), fc.nat()), { maxLength: 24, size: "max" });
     const property = fc.property(fc.integer({ min: 1, max: 12 }), pairs, (nodes, drawn) => {
       const links = drawn.map(([a, b]) => [1 + (a % nodes), 1 + (b % nodes)] as const);
@@ -42,7 +42,7 @@ describe("the worst single crash", () => {
       const cutOff = Math.max(...cuts);
       expect(worstCrash(nodes, links)).toEqual({ node: cuts.indexOf(cutOff) + 1, cutOff });
     });
-    fc.assert(property, { numRuns: cases(5000) });
+    await fc.assert(property, { numRuns: cases(5000) });
   });
 
   // The graphs of 200 nodes have networkx's values.

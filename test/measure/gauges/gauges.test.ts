@@ -20,7 +20,7 @@ const criteria: [string, (values: number[]) => boolean][] = [
   ["{ target: -2, tolerance: 100 % }", (all) => all.every((a) => a >= -4 && a <= 0)],
 ];
 
-test.for(criteria)("agrees with a scan of every moment for %s", ([settings, holds]) => {
+test.for(criteria)("agrees with a scan of every moment for %s", async ([settings, holds]) => {
   const scenario = scenarioOf(base(4, `measure: { gauges: { x: ${settings} } }`));
   const action = fc.oneof(
     fc.integer({ min: -5, max: 2 }),
@@ -28,7 +28,7 @@ test.for(criteria)("agrees with a scan of every moment for %s", ([settings, hold
     fc.constantFrom("down", Number.NaN),
   );
   const moments = fc.array(fc.array(fc.tuple(fc.integer({ min: 1, max: 4 }), action)), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(moments, (history) => {
       const probe = gaugesProbe(scenario);
       const held = new Map<number, number>();

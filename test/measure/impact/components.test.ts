@@ -13,13 +13,13 @@ function sizesOf(edges: readonly (readonly [number, number])[]): number[] {
   return parts.map(({ length }) => length);
 }
 
-test("components follow any sequence of added and removed edges", () => {
+test("components follow any sequence of added and removed edges", async () => {
   const node = fc.constantFrom(...nodes);
   const change = fc.oneof(
     fc.tuple(node, node).filter(([a, b]) => a !== b),
     fc.nat(),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { minLength: 20, maxLength: 60 }), (changes) => {
       const components = new Components();
       const edges: [number, number][] = [];

@@ -28,12 +28,12 @@ function byFloyd(nodes: number, edges: readonly Edge[]): number | null {
 const line = (nodes: number): Edge[] => Array.from({ length: nodes - 1 }, (_, index) => [index + 1, index + 2]);
 
 describe("the diameter of the overlay", () => {
-  it("equals the longest of all shortest paths", () => {
+  it("equals the longest of all shortest paths", async () => {
     const graph = fc.integer({ min: 1, max: 12 }).chain((nodes) => {
       const node = fc.integer({ min: 1, max: nodes });
       return fc.tuple(fc.constant(nodes), fc.array(fc.tuple(node, node), { maxLength: 30 }));
     });
-    fc.assert(
+    await fc.assert(
       fc.property(graph, ([nodes, edges]) => {
         expect(exactDiameter(nodes, edges)).toBe(byFloyd(nodes, edges));
       }),
@@ -41,7 +41,7 @@ describe("the diameter of the overlay", () => {
     );
   });
 
-  it("is exact when most nodes need no search of their own", () => {
+  it("is exact when most nodes need no search of their own", async () => {
     const tree = fc.integer({ min: 20, max: 60 }).chain((nodes) => {
       const node = fc.integer({ min: 1, max: nodes });
       const parents = fc.tuple(
@@ -49,7 +49,7 @@ describe("the diameter of the overlay", () => {
       );
       return fc.tuple(fc.constant(nodes), parents, fc.array(fc.tuple(node, node), { maxLength: 20 }));
     });
-    fc.assert(
+    await fc.assert(
       fc.property(tree, ([nodes, parents, more]) => {
         const edges = [...parents.map((parent, index) => [index + 2, parent] as const), ...more];
         expect(exactDiameter(nodes, edges)).toBe(byFloyd(nodes, edges));

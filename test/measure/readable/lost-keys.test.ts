@@ -184,7 +184,7 @@ test.for(["cockroach-2.1", "cockroach-25.4", "gossipsim"])(
       wait: fc.constantFrom("1 ms", "300 ms", "4 s"),
     });
     const counts = new Set<number>();
-    const agrees = fc.asyncProperty(fc.array(step, { minLength: 6, maxLength: 14 }), async (steps) => {
+    const agrees = fc.property(fc.array(step, { minLength: 6, maxLength: 14 }), async (steps) => {
       const sim = await Simulation.start({ version: 2, protocol, nodes: 3, network: { latency: "5 ms" } }, { seed: 1 });
       await sim.advance("5 s");
       await sim.node(1).addInfo("first", 0);

@@ -47,7 +47,7 @@ test("versions that are overtaken before they are sent add nothing to the byte b
   expect(metrics["bound.overhead"]).toBeLessThan(3);
 });
 
-test("no ratio to a bound is below 1 without jitter", { tags: "slow" }, () => {
+test("no ratio to a bound is below 1 without jitter", { tags: "slow" }, async () => {
   const fault = fc.constantFrom<object[]>(
     [],
     [{ crash: [2], at: "3.001 s" }],
@@ -70,7 +70,7 @@ test("no ratio to a bound is below 1 without jitter", { tags: "slow" }, () => {
     overlay: fc.constantFrom({}, {}, { overlay: "line" }),
     faults: fault,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       world,
       ({ seed, nodes, preset, latency, within, cores, writers, key, every, size, measure, overlay, faults }) => {

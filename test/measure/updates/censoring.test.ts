@@ -275,7 +275,7 @@ function openLoop(nodes: number, preset: string) {
   };
 }
 
-test("making a partition permanent never turns a violated limit on time into a met one", { tags: "slow" }, () => {
+test("making a partition permanent never turns a violated limit on time into a met one", { tags: "slow" }, async () => {
   const world = fc.record({
     seed: fc.nat(1000),
     nodes: fc.integer({ min: 2, max: 6 }),
@@ -287,7 +287,7 @@ test("making a partition permanent never turns a violated limit on time into a m
     window: fc.constantFrom({}, { from: "2 s" }, { to: "20 s" }),
     isOpenLoop: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(world, ({ seed, nodes, side, preset, at, lasts, restartAt, window, isOpenLoop }) => {
       const ids = Array.from({ length: nodes }, (_, index) => index + 1);
       const cut = Math.min(side, nodes - 1);
@@ -330,7 +330,7 @@ test("making a partition permanent never turns a violated limit on time into a m
   );
 });
 
-test("a run without faults has nothing censored, whenever it ends", { tags: "slow" }, () => {
+test("a run without faults has nothing censored, whenever it ends", { tags: "slow" }, async () => {
   const world = fc.record({
     seed: fc.nat(1000),
     end: fc.integer({ min: 8000, max: 12_000 }),
@@ -340,7 +340,7 @@ test("a run without faults has nothing censored, whenever it ends", { tags: "slo
     loss: fc.constantFrom("0 %", "3 %"),
     key: fc.constantFrom("x", "x:{node}"),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(world, ({ seed, end, nodes, preset, latency, loss, key }) => {
       const { metrics, censored } = reportOf({
         seed,

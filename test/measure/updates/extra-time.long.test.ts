@@ -206,7 +206,7 @@ const rareGaps = {
 
 const examples = [[dialledLate], [alwaysCutOff], [forgotten], [rareGaps]];
 
-test("extra time equals a longer run, event for event, while it lasts", () => {
+test("extra time equals a longer run, event for event, while it lasts", async () => {
   let waited = 0;
   const property = fc.property(worlds, ({ seed, ...world }) => {
     // Repetitions are scheduled only when the run ends, so two faults of one instant may strike in another order.
@@ -222,11 +222,11 @@ test("extra time equals a longer run, event for event, while it lasts", () => {
     expect(seen.length).toBe(expected.length);
     waited += Number(short.lastLook > 2 * seconds * s);
   });
-  fc.assert(property, { numRuns: cases(1200) + examples.length, examples });
+  await fc.assert(property, { numRuns: cases(1200) + examples.length, examples });
   expect(waited).toBeGreaterThan(10);
 });
 
-test("a key is missed only if a node never got one of its updates, and is delivered only if all that stayed up did", () => {
+test("a key is missed only if a node never got one of its updates, and is delivered only if all that stayed up did", async () => {
   const seen = { lost: 0, late: 0 };
   const property = fc.property(worlds, ({ seed, ...fields }) => {
     const [scenario, log] = [scenarioFor(fields, seconds, seed), plainLog()];
@@ -246,11 +246,11 @@ test("a key is missed only if a node never got one of its updates, and is delive
       else if (account.underWay === 0) expect(lacking.filter(stayedUp), `who never got ${key}`).toEqual([]);
     }
   });
-  fc.assert(property, { numRuns: cases(1200) + examples.length, examples });
+  await fc.assert(property, { numRuns: cases(1200) + examples.length, examples });
   expect(Math.min(seen.lost, seen.late)).toBeGreaterThan(10);
 });
 
-test("a longer wait in vain changes no metric but the cost of an update, whose copies go on counting", () => {
+test("a longer wait in vain changes no metric but the cost of an update, whose copies go on counting", async () => {
   let compared = 0;
   const property = fc.property(worlds, ({ seed, ...fields }) => {
     const scenario = scenarioFor(fields, seconds, seed);
@@ -289,7 +289,7 @@ test("a longer wait in vain changes no metric but the cost of an update, whose c
     });
     expect(before).toEqual(after);
   });
-  fc.assert(property, { numRuns: cases(1200) });
+  await fc.assert(property, { numRuns: cases(1200) });
   expect(compared).toBeGreaterThan(5);
 });
 
@@ -303,7 +303,7 @@ const bridgedLate = {
   calm: 20,
 };
 
-test("views that a run calls split are still incomplete in a run ten times as long", () => {
+test("views that a run calls split are still incomplete in a run ten times as long", async () => {
   const seen = { split: 0, healed: 0 };
   const splits = fc.record({
     seed: between(1, 1000),
@@ -333,6 +333,6 @@ test("views that a run calls split are still incomplete in a run ten times as lo
     seen[lastingSplit ? "split" : "healed"]++;
     if (lastingSplit) expect(measuredOver(10 * (10 + lasts + calm)).membership.complete).toBe(false);
   });
-  fc.assert(property, { numRuns: cases(400) + 1, examples: [[bridgedLate]] });
+  await fc.assert(property, { numRuns: cases(400) + 1, examples: [[bridgedLate]] });
   expect(Math.min(seen.split, seen.healed)).toBeGreaterThan(3);
 });

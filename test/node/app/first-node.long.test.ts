@@ -100,7 +100,7 @@ const restarts = fc.noBias(
   }),
 );
 
-test("a first node is found before it is ready, however it ended and however long it was down", () => {
+test("a first node is found before it is ready, however it ended and however long it was down", async () => {
   const property = fc.property(restarts, ({ seed, nodes, join, latency, outages, ...protocol }) => {
     let at = 20_000;
     const faults = outages.map(({ kind, downFor, companion }) => {
@@ -118,7 +118,7 @@ test("a first node is found before it is ready, however it ended and however lon
     };
     expect(limitsAfter(scenario, seed)).toEqual(Array(nodes).fill(500));
   });
-  fc.assert(property, { numRuns: Number(process.env.HISTORIES ?? (isRelease ? 200 : 10)) });
+  await fc.assert(property, { numRuns: Number(process.env.HISTORIES ?? (isRelease ? 200 : 10)) });
 });
 
 describe("an automatic warm-up", () => {

@@ -17,7 +17,7 @@ const restarts = fc.record({
   gap: fc.integer({ min: 0, max: 10 }),
 });
 
-test("in a rolling restart over slow links, each node has every key when it is ready", () => {
+test("in a rolling restart over slow links, each node has every key when it is ready", async () => {
   const property = fc.property(restarts, ({ seed, nodes, policy, latency, isGraceful, gap }) => {
     const network = { sites: { latency }, host: { up: "1 Mbit/s" } };
     const scenario = cluster({
@@ -55,12 +55,12 @@ test("in a rolling restart over slow links, each node has every key when it is r
       wait(gap);
     }
   });
-  fc.assert(property, { numRuns: Number(process.env.HISTORIES ?? (isRelease ? 100 : 10)) });
+  await fc.assert(property, { numRuns: Number(process.env.HISTORIES ?? (isRelease ? 100 : 10)) });
 });
 
 test("quick graceful restarts in any order split nothing, and fail nobody", async () => {
   const orders = fc.array(fc.noBias(fc.integer({ min: 1, max: 5 })), { minLength: 40, maxLength: 40 });
-  const property = fc.asyncProperty(orders, async (order) => {
+  const property = fc.property(orders, async (order) => {
     const [nodes, reasons] = [new Map<number, GossipNode>(), new Set<string>()];
     const app: App = (node) => {
       nodes.set(node.id, node);

@@ -93,7 +93,7 @@ function slowestMessage(scenario: object, app: App, seed: number, from: number):
   return slowest / 1e9;
 }
 
-test("full links cause no false failure, and delay a true one only if messages take over a second", () => {
+test("full links cause no false failure, and delay a true one only if messages take over a second", async () => {
   const property = fc.property(congested, ({ nodes: count, size, at, policy, incomingSlack, ...given }) => {
     const ids = Array.from({ length: count }, (_, index) => index + 1);
     const [writer, victim] = [1 + (given.writer % count), 1 + (given.victim % count)];
@@ -150,7 +150,7 @@ test("full links cause no false failure, and delay a true one only if messages t
   // The root loses power behind full uplinks, and is dropped after more than 12 s.
   const late = { ...relayed, megabits: 1, policy: "shipped", seed: 800, nodes: 9, size: 50_000, spread: 5000 };
   const examples = [[relayed], [{ ...late, writer: 2, fault: "powerOff", at: 26 }]];
-  fc.assert(property, { numRuns: 2 + Number(process.env.HISTORIES ?? (isRelease ? 60 : 4)), examples });
+  await fc.assert(property, { numRuns: 2 + Number(process.env.HISTORIES ?? (isRelease ? 60 : 4)), examples });
 });
 
 test("under more writes than a link carries, every key still advances, and a node can join and leave", () => {

@@ -7,7 +7,7 @@ test("behind a balancer and after churn, clusters merge in time and keep the las
   timeout: 3_600_000,
 }, async () => {
   const numRuns = Number(process.env.HISTORIES ?? (isRelease ? 150 : 8));
-  await fc.assert(fc.asyncProperty(deploymentHistories, checkDeployment), { numRuns, endOnFailure: true });
+  await fc.assert(fc.property(deploymentHistories, checkDeployment), { numRuns, endOnFailure: true });
 });
 
 test.each([false, true])("a long partition heals in time after 110 pods have gone (crashed: %s)", (podsCrash) => {

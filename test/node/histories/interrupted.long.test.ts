@@ -69,9 +69,9 @@ function checkHistory({ seed, policy, lateStart, keys, writers, faults }) {
   expect(model.problems([...nodes.values()], now)).toEqual([]);
 }
 
-test("nodes agree after faults in the middle of more writes than their links carry", () => {
+test("nodes agree after faults in the middle of more writes than their links carry", async () => {
   const numRuns = Number(process.env.HISTORIES ?? (isRelease ? 100 : 12));
-  fc.assert(fc.property(histories, checkHistory), { numRuns });
+  await fc.assert(fc.property(histories, checkHistory), { numRuns });
 });
 
 // Only about one random history in six needs it.

@@ -8,7 +8,7 @@ import { outageHistories, problemsInOutages } from "./outages.ts";
 test("nobody fails while a path exists, the dead go in time, and a shallow tree remains", {
   timeout: 3_600_000,
 }, async () => {
-  const property = fc.asyncProperty(outageHistories, async (history) => {
+  const property = fc.property(outageHistories, async (history) => {
     expect(await problemsInOutages(history)).toEqual([]);
   });
   const numRuns = Number(process.env.HISTORIES ?? (isRelease ? 400 : 30));

@@ -12,7 +12,7 @@ import { Model } from "./model.ts";
 const unit = 12;
 const eventful = histories.filter(({ writes, faults }) => writes.length > 12 && faults.length > 3);
 
-test.each(fc.sample(eventful, isRelease ? 8 : 1))(
+test.each(await fc.sample(eventful, { numRuns: isRelease ? 8 : 1 }))(
   "real nodes behind throttling proxies keep the contract in random history %#",
   async ({ nodes: count, seeds, variant, writes, faults }) => {
     const model = new Model();

@@ -19,9 +19,9 @@ test("random histories with ephemeral values keep the contract", { timeout: 3_60
   expect(await unreachedBy("ephemeral", () => fc.assert(property, { numRuns: Math.ceil(count / 2) }))).toEqual([]);
 });
 
-test("random histories meet expect.invariants, with every message encoded", { timeout: 3_600_000 }, () => {
+test("random histories meet expect.invariants, with every message encoded", { timeout: 3_600_000 }, async () => {
   const property = fc.property(histories, (history) => void expect(problemsOf(history, true)).toEqual([]));
-  fc.assert(property, { numRuns: Math.ceil(count / 25) });
+  await fc.assert(property, { numRuns: Math.ceil(count / 25) });
 });
 
 test("a value that was adopted during a partition of hours does not return to the side that replaced it", () => {

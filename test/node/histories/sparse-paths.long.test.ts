@@ -50,8 +50,8 @@ test.each([
   ["a bridge to three nodes", 60],
   ["a bridge to the first node", 60],
   ["one pair between two halves", 8],
-] as const)("nobody fails when only %s connects %i nodes", (shape, nodes) => {
-  for (const { ids, seed, at } of casesOf(nodes, isRelease ? 10 : 2)) {
+] as const)("nobody fails when only %s connects %i nodes", async (shape, nodes) => {
+  for (const { ids, seed, at } of await casesOf(nodes, isRelease ? 10 : 2)) {
     const faults = shapes[shape](ids).map((partition) => ({ partition }));
     expect(historyOf(nodes, seed, at, faults).leaves, JSON.stringify({ ids, seed, at })).toEqual([]);
   }
@@ -67,8 +67,8 @@ test("a bridge keeps a link to a node that it dials just as that node dials it",
 // The search may miss a lone path, as the manual says.
 test.each(["a line", "a tree", "one pair between two halves"] as const)(
   "after only %s has connected 30 nodes for 24 s, all are members again within two failure timeouts",
-  (shape) => {
-    for (const { ids, seed, at } of casesOf(30, isRelease ? 10 : 2)) {
+  async (shape) => {
+    for (const { ids, seed, at } of await casesOf(30, isRelease ? 10 : 2)) {
       const faults = shapes[shape](ids).map((partition) => ({ partition, for: "24 s" }));
       const { sizeAt } = historyOf(30, seed, at, faults, 48);
       expect(ids.map(sizeAt), JSON.stringify({ ids, seed, at })).toEqual(ids.map(() => 30));

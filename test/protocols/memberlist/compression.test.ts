@@ -63,7 +63,7 @@ workload: [{ key: "ring:{node}", size: ${size} B, from: all, at: 1 s, every: ${e
 test.each(["dskit", "consul-lan", "memberlist-lan"])(
   "skipping LZW on mostly random messages changes no size with %s",
   { tags: "slow", timeout: 600_000 },
-  (preset) => {
+  async (preset) => {
     const setUps = fc.record({
       nodes: fc.integer({ min: 2, max: 8 }),
       size: fc.oneof(...[40, 400, 3000].map((max) => fc.integer({ min: 1, max }))),
@@ -71,7 +71,7 @@ test.each(["dskit", "consul-lan", "memberlist-lan"])(
       nameSize: fc.integer({ min: 8, max: 64 }),
       metaSize: fc.integer({ min: 0, max: 200 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(setUps, (setUp) => {
         expect([...new Set(excesses({ preset, ...setUp }))]).toEqual([0]);
       }),

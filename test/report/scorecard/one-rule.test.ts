@@ -23,7 +23,7 @@ import {
 const directionIn = ({ changes }, name) => changes.find(({ metric }) => metric.name === name)?.direction;
 const rowIn = ({ rows }, name) => rows.find(({ metric }) => metric === name);
 
-test("no command contradicts another, or the factors that made the sides", { tags: "slow" }, () => {
+test("no command contradicts another, or the factors that made the sides", { tags: "slow" }, async () => {
   const rows = [median, tail, "catchUp.max", wire, busiest, "steady.wirePerSecond"];
   const pairs = fc.record({
     factors: fc.tuple(...rows.map(() => fc.constantFrom(1, 1, 1, 1, 0.97, 1.03, 0.8, 1.25, 0.2, 5))),
@@ -63,7 +63,7 @@ test("no command contradicts another, or the factors that made the sides", { tag
     if (isWorse && isBetter) expect(tune.sentences).toEqual([]);
     expect(check.result).toBe(isWorse ? "worse" : isBetter ? "better" : "ok");
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 test.each([

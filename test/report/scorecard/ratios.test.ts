@@ -123,7 +123,9 @@ const factors = fc.array(fc.constantFrom(1, 1, 1.02, 1.3, 9, 700), { minLength: 
 const usual = { [median]: 1e8, [tail]: 3e8, [rate]: 1e6, [catchUp]: 1e9 };
 const scaled = (by) => Object.fromEntries(rows.map((name, row) => [name, usual[name] * by[row]]));
 
-test("tune's sentences name exactly the dominated sides, and only sides that dominate them", { tags: "slow" }, () => {
+test("tune's sentences name exactly the dominated sides, and only sides that dominate them", {
+  tags: "slow",
+}, async () => {
   const dominates = (a, b) => a.some((x, row) => b[row] > 1.05 * x) && a.every((x, row) => x <= 1.05 * b[row]);
   const property = fc.property(fc.array(factors, { minLength: 2, maxLength: 4 }), (all) => {
     const { sentences } = tunedCardOf(Object.fromEntries(all.map((by, side) => [`s${side}`, times(5, scaled(by))])));
@@ -135,10 +137,10 @@ test("tune's sentences name exactly the dominated sides, and only sides that dom
     const dominated = all.flatMap((by, side) => (all.some((other) => dominates(other, by)) ? side : []));
     expect(claims.map(([, loser]) => loser).sort()).toEqual(dominated);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
-test("four sides fit into 100 columns, each row on the line of its label", { tags: "slow" }, () => {
+test("four sides fit into 100 columns, each row on the line of its label", { tags: "slow" }, async () => {
   const side = fc.record({
     name: fc.constantFrom("ring", "cockroach-25.4", "two-level (3 gateways, ring between sites)"),
     by: factors,
@@ -171,7 +173,7 @@ test("four sides fit into 100 columns, each row on the line of its label", { tag
         .slice(-4),
     ).toEqual(values);
   });
-  fc.assert(property, { numRuns: cases(1000) });
+  await fc.assert(property, { numRuns: cases(1000) });
 });
 
 const base = {

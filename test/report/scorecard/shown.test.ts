@@ -34,7 +34,7 @@ test.for([
   { preset: "gossipsim" },
   { preset: "memberlist-lan" },
   { module: "push-pull.mjs" },
-])("a run of %j has the rows of its kind, and each label names its metric", { tags: "slow" }, (protocol) => {
+])("a run of %j has the rows of its kind, and each label names its metric", { tags: "slow" }, async (protocol) => {
   const property = fc.property(scenarios, ({ nodes, overlay, names, pricePerGB, workload, faults }) => {
     const network = { sites: { names, latency: "10 ms" }, pricePerGB };
     const cluster = { nodes, overlay };
@@ -60,7 +60,7 @@ test.for([
     if (workload.length > 0) expect(slowest(rows)).toBe(slowest(card.rows));
     if (report.metrics["bytes.wirePerUpdate"] != null) expect(metricsIn(card).join()).toContain("bytes.wirePerUpdate");
   });
-  fc.assert(property, { numRuns: cases(100) });
+  await fc.assert(property, { numRuns: cases(100) });
 });
 
 const crowded = {
@@ -74,11 +74,11 @@ const doubled = (names) =>
     b: times(6, { ...crowded, ...Object.fromEntries(names.map((name) => [name, 2 * crowded[name]])) }),
   });
 
-test("no time or cost decides which rows there are", () => {
+test("no time or cost decides which rows there are", async () => {
   const names = [median, tail, wire, busiest, "catchUp.max", "detection.dead.max", "detection.connections.max"];
   const more = ["membership.time", "warmup.wire", "steady.wirePerSecond", "bytes.total", "bytes.wireRate"];
   const usual = metricsIn(doubled([]));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.subarray([...names, ...more]), (changed) => void expect(metricsIn(doubled(changed))).toEqual(usual)),
   );
 });

@@ -50,9 +50,9 @@ test.each([
   expect(ticks.map(({ label }) => label).join("|")).toBe(labels);
 });
 
-test("the clock takes what it shows, and durations", () => {
+test("the clock takes what it shows, and durations", async () => {
   const moment = fc.integer({ min: 0, max: 4e14 });
-  fc.assert(
+  await fc.assert(
     fc.property(moment, fc.integer({ min: 1e6, max: 4e14 }), (from, span) => {
       const text = clockText(from, { from, to: from + span });
       expect(text).not.toMatch(/:60/);

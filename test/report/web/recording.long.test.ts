@@ -13,9 +13,9 @@ const { scenario, bytes, model, fingerprint, measurements } = recordedRun();
 const nodes = [1, 2, 3, 4, 5, 6];
 
 describe("columns", () => {
-  test("survive a round trip", () => {
+  test("survive a round trip", async () => {
     const value = fc.integer({ min: -(2 ** 50), max: 2 ** 50 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string(), fc.array(value), fc.array(value), (text, a, b) => {
         const { header, columns } = unpackColumns(packColumns({ text }, { a, b }));
         expect(header).toEqual({ text });

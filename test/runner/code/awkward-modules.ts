@@ -281,7 +281,7 @@ export const synchronous: Readonly<Record<string, Files>> = {
     "c.cjs": 'module.exports = require("./b");',
   },
   "JSON with assert": {
-    "a.mjs": `import b from "./b.json" ${process.version.startsWith("v20.") ? "assert" : "with"} { type: "json" }; log(b);`,
+    "a.mjs": `import b from "./b.json" assert { type: "json" }; log(b);`,
     "b.json": "[1]",
   },
   "JSON without its type": { "a.mjs": 'import b from "./b.json"; log(b);', "b.json": "1" },

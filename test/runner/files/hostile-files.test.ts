@@ -64,7 +64,7 @@ describe("hostile files", () => {
     const report = JSON.parse(readFileSync(join(folder, "reports/tiny/report.json"), "utf8")) as Json;
     let number = 0;
     await fc.assert(
-      fc.asyncProperty(mutation, fc.boolean(), async (change, isFirst) => {
+      fc.property(mutation, fc.boolean(), async (change, isFirst) => {
         const { format: _, ...bad } = mutated(report, change) as Record<string, Json>;
         writeFileSync(join(folder, "bad.json"), JSON.stringify({ format: "gossipsim-report/2", ...bad }));
         const sides = isFirst ? ["bad.json", "reports/tiny"] : ["reports/tiny", "bad.json"];
@@ -125,7 +125,7 @@ describe("hostile files", () => {
     const unpacked = inflateSync(readFileSync(file));
     const codes = new Set<number>();
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.tuple(fc.nat(unpacked.length - 1), fc.nat(255)), { minLength: 1, maxLength: 5 }),
         fc.nat(9),
         async (changes, kind) => {
@@ -148,7 +148,7 @@ describe("hostile files", () => {
     const [, body = ""] = /^([\s\S]*\n)digest: /.exec(readFileSync(file, "utf8")) ?? [];
     const baseline = parse(body) as Json;
     await fc.assert(
-      fc.asyncProperty(mutation, async (change) => {
+      fc.property(mutation, async (change) => {
         const { format: _, ...bad } = mutated(baseline, change) as Record<string, Json>;
         // JSON is YAML, and its writer does not mind depth.
         const fields = Object.entries(bad).map(
@@ -169,7 +169,7 @@ describe("hostile files", () => {
     const entries = lines.map((line) => JSON.parse(line.slice(9)) as Json);
     const sum = (json: string) => (crc32.str(json) >>> 0).toString(16).padStart(8, "0");
     await fc.assert(
-      fc.asyncProperty(mutation, async (change) => {
+      fc.property(mutation, async (change) => {
         const bad = (mutated(entries, change) as Json[]).map((entry) => JSON.stringify(entry));
         writeFileSync(file, `${[head, ...bad.map((json) => `${sum(json)} ${json}`)].join("\n")}\n`);
         await survives(folder, ["sweep", "merge", "study.yaml", "reports/study-sweep.journal", ...plain], [0, 2]);
@@ -182,7 +182,7 @@ describe("hostile files", () => {
     const status = JSON.parse(statusJson([1, 2, 3].flatMap((id) => infosOfNode(descriptorOf(id))))) as Json;
     const folder = folderWith({ "gossip.json": "" });
     await fc.assert(
-      fc.asyncProperty(mutation, fc.boolean(), async (change, isShown) => {
+      fc.property(mutation, fc.boolean(), async (change, isShown) => {
         writeFileSync(join(folder, "gossip.json"), JSON.stringify(mutated(status, change)));
         await survives(folder, ["import", "gossip.json", isShown ? "--show" : "--json"], [0, 2]);
       }),
@@ -197,7 +197,7 @@ describe("hostile files", () => {
     const change = fc.tuple(fc.nat(whole.length - 1), fc.constantFrom(0, 1, 0x7f, 0x80, 0xff));
     const codes = new Set<number>();
     await fc.assert(
-      fc.asyncProperty(fc.array(change, { minLength: 1, maxLength: 4 }), fc.nat(9), async (changes, kind) => {
+      fc.property(fc.array(change, { minLength: 1, maxLength: 4 }), fc.nat(9), async (changes, kind) => {
         const bytes = whole.slice();
         // The names, lengths and places of the files are at both ends.
         for (const [at, value] of changes) bytes[kind < 7 ? whole.length - 1 - (at % 250) : at] = value;
@@ -214,7 +214,7 @@ describe("hostile files", () => {
     const file = join(folder, "events.json");
     const events = JSON.parse(readFileSync(file, "utf8")) as Json;
     await fc.assert(
-      fc.asyncProperty(mutation, async (change) => {
+      fc.property(mutation, async (change) => {
         writeFileSync(file, JSON.stringify(mutated(events, change)));
         await survives(folder, ["verify", "tiny.yaml", "--against", "events.json"], [0, 1, 2]);
       }),

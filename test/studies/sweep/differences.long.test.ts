@@ -83,9 +83,9 @@ it("has none if no seed finished at both points, and none for random samples", (
   expect(levelDifferences(sweepStatistics(sample))).toEqual([]);
 });
 
-it("computes the textbook interval for paired values", () => {
+it("computes the textbook interval for paired values", async () => {
   const value = fc.integer({ min: -1_000_000, max: 1_000_000 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(value, value), { minLength: 2, maxLength: 40 }), (pairs) => {
       const seeds = pairs.map((_, index) => index + 1);
       const made = makeSweep({ axes: [stamps], seeds }, ([level], seed) => ({

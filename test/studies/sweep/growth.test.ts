@@ -56,9 +56,9 @@ describe("fitPowerLaw", () => {
     expect(fitPowerLaw([])).toBeNull();
   });
 
-  it("agrees with the formulas for correlation", () => {
+  it("agrees with the formulas for correlation", async () => {
     const run = fc.record({ x: fc.integer({ min: 1, max: 1000 }), cost: fc.integer({ min: 1, max: 1_000_000 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(run, { minLength: 3, maxLength: 40 }), (sample) => {
         fc.pre(new Set(sample.map(({ x }) => x)).size >= 3 && new Set(sample.map(({ cost }) => cost)).size >= 2);
         const xs = sample.map(({ x }) => Math.log(x));

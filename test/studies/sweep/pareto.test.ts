@@ -36,10 +36,10 @@ describe("paretoFront", () => {
     expect(paretoFront([], (item: Costs) => item)).toEqual([]);
   });
 
-  it("contains exactly the points that no other one dominates, the fastest first", () => {
+  it("contains exactly the points that no other one dominates, the fastest first", async () => {
     // Few values, so that ties are frequent.
     const cost = fc.option(fc.integer({ min: -4, max: 4 }), { freq: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(cost, cost), { maxLength: 30 }), (items) => {
         const whole = items.filter((item): item is [number, number] => item[0] !== null && item[1] !== null);
         const beats = ([a, b]: Costs, [c, d]: Costs) => a! <= c! && b! <= d! && (a! < c! || b! < d!);

@@ -7,7 +7,8 @@ import { gossipIn } from "../../../src/tools/import/capture/gossip-in.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";
 import { framesOf, readCapture } from "../../node/grpc/captures/capture.ts";
 
-const captureOf = (name: string) => gunzipSync(readFileSync(new URL(`../../node/grpc/captures/${name}.pcap.gz`, import.meta.url)));
+const captureOf = (name: string) =>
+  gunzipSync(readFileSync(new URL(`../../node/grpc/captures/${name}.pcap.gz`, import.meta.url)));
 
 const keysIn = (capture: Buffer) => new Set(gossipIn(capture).flatMap(({ infos }) => infos.map(({ key }) => key)));
 

@@ -298,7 +298,7 @@ test("the real clock does not decide how many streams may be cancelled", () => {
     const session = http2.connect("http://localhost:1");
     for (let n = 0; n < 1500; n++) { const s = session.request(); await require("events").once(s, "response"); s.resume().close(8); }
     return "all"`;
-  return assertErrors([[code, process.version.startsWith("v20.") ? /cancelling 1000 streams/ : /^all$/]]);
+  return assertErrors([[code, /^all$/]]);
 });
 
 test("state in built-in modules stays on its node, and errors name their cause", () => {

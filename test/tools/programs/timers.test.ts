@@ -5,7 +5,7 @@ import fc from "../../property.ts";
 
 afterEach(() => void vi.useRealTimers());
 
-test("a timer that is refreshed and cleared fires when Sinon's fake timers do", () => {
+test("a timer that is refreshed and cleared fires when Sinon's fake timers do", async () => {
   vi.useFakeTimers();
   const steps = fc.array(fc.integer({ min: 0, max: 30 }), { maxLength: 8 });
   const property = fc.property(fc.integer({ min: 1, max: 20 }), fc.boolean(), steps, (milliseconds, repeats, waits) => {
@@ -32,5 +32,5 @@ test("a timer that is refreshed and cleared fires when Sinon's fake timers do", 
     advance(100);
     expect(ours).toEqual(theirs);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

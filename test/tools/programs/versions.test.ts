@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { dataDirOf } from "../../../src/tools/programs/builtins/disk.ts";
 import { separateModuleState } from "../../../src/tools/programs/builtins/install.ts";
 import { confineSqlite } from "../../../src/tools/programs/builtins/sqlite.ts";
-import { liftResetLimit, refuseAtResetLimit, withDate } from "../../../src/tools/programs/native/http2.ts";
+import { liftResetLimit, withDate } from "../../../src/tools/programs/native/http2.ts";
 import { folderWith } from "../../cli/support.ts";
 import { saveBuiltins } from "./patched-thread.ts";
 import { loneLife } from "./rig.ts";
@@ -106,25 +106,6 @@ test("HTTP/2's limit on resets is lifted, with or without options", () => {
     [{ ...lifted, a: 1 }, listener],
   ]);
 });
-
-test.each([
-  [1000, {}, { aborted: true }, true],
-  [1000, {}, { rstCode: http2.constants.NGHTTP2_CANCEL }, true],
-  [999, {}, { aborted: true }, false],
-  [1000, {}, {}, false],
-  [1000, { closed: true }, { aborted: true }, false],
-  [1000, { destroyed: true }, { aborted: true }, false],
-  [1000, { type: http2.constants.NGHTTP2_SESSION_CLIENT }, { aborted: true }, false],
-])(
-  "where it cannot be lifted, %d streams of a session %j that end as %j are refused: %s",
-  (length, session, end, isRefused) => {
-    const stream = { _destroy() {}, session: { type: http2.constants.NGHTTP2_SESSION_SERVER, ...session }, ...end };
-    refuseAtResetLimit(stream);
-    expect(inTurn(() => Array.from({ length }, () => stream._destroy()) && "fine")).toContain(
-      isRefused ? "cancelling 1000" : "fine",
-    );
-  },
-);
 
 test("a list of raw headers gets a date unless one of its names is that", () => {
   expect([withDate(["a", "date"], "now"), withDate(["a", "1", "Date", "own"], "now")]).toEqual([

@@ -37,9 +37,9 @@ function attempt<Result>(read: () => Result): Result | null {
 }
 
 describe("what others write to a queue is used only if it has the right form", () => {
-  test("requests", () => {
+  test("requests", async () => {
     const request: Json = { scenario: "0".repeat(32), seed: 1 };
-    fc.assert(
+    await fc.assert(
       fc.property(mutation, fc.boolean(), (change, isWithin) => {
         const whole: Json = { ...signer.sign("request", "run-1", request) };
         const data = isWithin ? signer.sign("request", "run-1", mutated(request, change)) : mutated(whole, change);
@@ -50,7 +50,7 @@ describe("what others write to a queue is used only if it has the right form", (
     );
   });
 
-  test("results", () => {
+  test("results", async () => {
     const summary = {
       fingerprint: "0123456789abcdef",
       metrics: Object.fromEntries(metrics.map(({ name }) => [name, 1])),
@@ -62,7 +62,7 @@ describe("what others write to a queue is used only if it has the right form", (
       { kind: "failed", message: "the heap is full", stack: null },
       { kind: "gone" },
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...outcomes), mutation, fc.boolean(), (outcome, change, isWithin) => {
         const whole: Json = { ...signer.sign("result", "run-1", outcome) };
         const returnvalue = isWithin
@@ -85,11 +85,11 @@ describe("what others write to a queue is used only if it has the right form", (
     );
   });
 
-  test("scenarios", () => {
+  test("scenarios", async () => {
     const scenario = parseScenario({ file: "x.yaml", text: tiny, read: String });
     const { bytes } = encodeScenario(scenario);
     const settings = JSON.parse(gunzipSync(bytes).toString("utf8")) as Json;
-    fc.assert(
+    await fc.assert(
       fc.property(mutation, (change) => {
         const text = JSON.stringify(mutated(settings, change));
         const hash = createHash("sha256").update(text).digest("hex").slice(0, 32);

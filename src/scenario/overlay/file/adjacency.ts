@@ -40,7 +40,7 @@ export function markedLists({ header, body: rows }: GraphGrid): string[][] | nul
 export function readMultilineList(rows: readonly GraphRow[]): NamedGraph | null {
   const graph = new NamedGraph("an adjacency list");
   const heads = new Set<number>();
-  for (let at = 0; at < rows.length; ) {
+  for (let at = 0; at < rows.length;) {
     const [name = "", degree, more] = rows[at++]?.cells ?? [];
     if (!isWholeNumber(degree) || more !== undefined) return null;
     const neighbours = rows.slice(at, at + Number(degree));

@@ -65,7 +65,7 @@ class BugShrinker {
     const needsFaults = await this.#passesWithoutFaults(this.#tree);
     // A detection or a recovery is also missing, with any code, once its fault is gone.
     const keepsFaults = !needsFaults && isMissingEvent(this.#failure) && !isOf(metricOfFailure(this.#failure), "gauge");
-    for (let before: unknown; before !== this.#tree && !keepsFaults; ) {
+    for (let before: unknown; before !== this.#tree && !keepsFaults;) {
       before = this.#tree;
       await this.#removeFaults();
       if (!needsFaults) continue;

@@ -45,7 +45,7 @@ export async function shrink(tree: WrittenMapping, options: ShrinkOptions): Prom
     return isShown;
   };
 
-  for (let before: WrittenMapping | null = null; before !== smallest && !trials.areUsedUp; ) {
+  for (let before: WrittenMapping | null = null; before !== smallest && !trials.areUsedUp;) {
     before = smallest;
     for (const path of nodeCounts(smallest)) await reduceNodes(path, () => smallest, attempt);
     for (const limits of isCockroach(original.protocol) && totalNodes(smallest) > fewestWithLimits ? lowLimits : []) {
@@ -55,7 +55,7 @@ export async function shrink(tree: WrittenMapping, options: ShrinkOptions): Prom
   }
   const times = durations(smallest).filter(([section]) => !options.keepsDuration || section !== "duration");
   for (const path of times) await shorten(path, () => smallest, attempt);
-  for (let before: WrittenMapping | null = null; before !== smallest && !trials.areUsedUp; ) {
+  for (let before: WrittenMapping | null = null; before !== smallest && !trials.areUsedUp;) {
     before = smallest;
     await removeParts([], () => smallest, attempt);
   }

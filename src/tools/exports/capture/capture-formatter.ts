@@ -131,7 +131,7 @@ class OrderedPackets {
     const length = sumBy(blocks, ({ length }) => length);
     if (length > this.#room.length) this.#room = Buffer.allocUnsafe(2 * length);
     let at = 0;
-    for (let first = 0; first < blocks.length; ) {
+    for (let first = 0; first < blocks.length;) {
       const { chunk, offset } = assertDefined(blocks[first]);
       let end = offset;
       for (let next = blocks[first]; next?.chunk === chunk && next.offset === end; next = blocks[++first])

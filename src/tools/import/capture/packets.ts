@@ -28,7 +28,7 @@ function* packetsInPcap(file: Buffer): Generator<CapturedPacket, undefined> {
   const { isLittle, unit } = pcapKinds.get(file.readUInt32BE(0)) ?? { isLittle: true, unit: 1n };
   const uint32 = (at: number) => (isLittle ? file.readUInt32LE(at) : file.readUInt32BE(at));
   const linkType = uint32(20) & 0xffff;
-  for (let at = 24; at + 16 <= file.length; ) {
+  for (let at = 24; at + 16 <= file.length;) {
     const end = at + 16 + uint32(at + 8);
     if (end > file.length) return;
     const time = BigInt(uint32(at)) * 1_000_000_000n + BigInt(uint32(at + 4)) * unit;
@@ -48,7 +48,7 @@ function* packetsInPcapng(file: Buffer): Generator<CapturedPacket, undefined> {
   let isLittle = true;
   let interfaces: Interface[] = [];
   const uint32 = (at: number) => (isLittle ? file.readUInt32LE(at) : file.readUInt32BE(at));
-  for (let at = 0; at + 12 <= file.length; ) {
+  for (let at = 0; at + 12 <= file.length;) {
     const isSection = file.readUInt32BE(at) === sectionHeader;
     if (isSection) {
       isLittle = file.readUInt32LE(at + 8) === 0x1a2b3c4d;

@@ -93,7 +93,7 @@ function hclTokens({ name, text }: ConfigurationText): HclToken[] {
   const token =
     /\s+|(?:#|\/\/).*|\/\*[\s\S]*?\*\/|"(?<string>(?:\\.|[^"\\\n])*)"|<<-?(?<end>\w+)\r?\n(?<document>[\s\S]*?)^\s*\k<end>\b|(?<word>[\w.+-]+|\$\{[^{}\n]*\}|\{\{[^{}\n]*\}\})|(?<mark>[{}[\]=:,])/my;
   const tokens: HclToken[] = [];
-  for (let line = 1; token.lastIndex < text.length; ) {
+  for (let line = 1; token.lastIndex < text.length;) {
     const at = token.lastIndex;
     const match = token.exec(text);
     if (match === null) throw new ConfigurationError({ file: name, line }, `not HCL or JSON: unexpected ${text[at]}`);

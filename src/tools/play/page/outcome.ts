@@ -30,7 +30,7 @@ export function showPlayed(root: HTMLElement, result: PlayResult, signal: AbortS
 export function downloadButton(path: string, content: () => string): HTMLElement {
   const download = button(`Download ${path}`, "save this file", () =>
     save(
-      download.innerText.replace(/^Download (.*\/)?/, ""),
+      download.textContent.replace(/^Download (.*\/)?/, ""),
       new Blob([content()], { type: "application/octet-stream" }),
     ),
   );

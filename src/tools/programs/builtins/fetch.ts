@@ -20,12 +20,10 @@ export function evaluateUndici(global: object): { readonly fetch: Callback } {
 
 const undiciOf = perLife((life) => evaluateUndici(globalObjectOf(life)));
 
-const classes = ["Headers", "Request", "Response", "FormData", "WebSocket", "EventSource", "CloseEvent", "ErrorEvent"];
-
-/** Before Node.js 22, `MessageEvent` is not undici's. */
-export const undiciClasses = ("MessageEvent" in http ? [...classes, "MessageEvent"] : classes).filter(
-  (name) => name in globalThis,
-);
+export const undiciClasses = [
+  ...["Headers", "Request", "Response", "FormData", "WebSocket", "EventSource"],
+  ...["CloseEvent", "ErrorEvent", "MessageEvent"],
+].filter((name) => name in globalThis);
 
 export function virtualizeFetch(): void {
   // Many packages only look whether it exists, which need not load anything.

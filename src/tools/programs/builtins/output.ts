@@ -22,7 +22,7 @@ export function printOutput({ host, hasEnded }: Life, data: string | Uint8Array)
     .toString()
     .replace(/\n$/, "")
     .replace(/^/gm, `node ${host.id} at ${formatDuration(host.now())}: `);
-  for (let rest = Buffer.from(`${lines}\n`); rest.length > 0; ) {
+  for (let rest = Buffer.from(`${lines}\n`); rest.length > 0;) {
     try {
       rest = rest.subarray(outsideTurn(() => fs.writeSync(2, rest)));
     } catch (error) {

@@ -1,12 +1,11 @@
 // SQLite opens files by itself, past `fs`.
 
-import { createRequire, isBuiltin } from "node:module";
+import { createRequire } from "node:module";
 import { type Life, lifeInTurn, refuseUse } from "../life.ts";
 import { type Callback, forbid, virtualize } from "../patch.ts";
 import { checkWritable } from "./disk.ts";
 
-export function confineSqlite(sqlite = loadQuietly()): void {
-  if (sqlite === null) return;
+export function confineSqlite(sqlite = createRequire(import.meta.url)("node:sqlite")): void {
   const Database = sqlite.DatabaseSync;
   const confined = new Proxy(Database, {
     construct(_, values, target) {
@@ -26,16 +25,6 @@ export function confineSqlite(sqlite = loadQuietly()): void {
   });
   forbid(Database.prototype, ["loadExtension"], "a native add-on (SQLite's *)");
   forbid(sqlite, ["backup"], "sqlite.*", "use VACUUM INTO");
-}
-
-/** Null if this Node.js lacks it. Most programs never use it, so the warning that it is experimental is left out. */
-function loadQuietly() {
-  if (!isBuiltin("node:sqlite")) return null;
-  const { emitWarning } = process;
-  process.emitWarning = () => {};
-  const sqlite = createRequire(import.meta.url)("node:sqlite");
-  process.emitWarning = emitWarning;
-  return sqlite;
 }
 
 function closeIfOpen(database: { close(): void }): void {

@@ -3,7 +3,6 @@
 import http2 from "node:http2";
 import net from "node:net";
 import { Duplex } from "node:stream";
-import { lifeInTurn, refuseUse } from "../life.ts";
 import { type HandleFactory, intercept, replaceIdleTimers } from "../node-internals.ts";
 import { type Callback, forbid, virtualize } from "../patch.ts";
 import { drainBeforeData, expectNativeWork, guardCallbacks, makeNative, reportPlaintext } from "./stream.ts";
@@ -26,29 +25,10 @@ export function virtualizeHttp2(factory: HandleFactory): void {
   reportPlaintext(streams, (stream) => (stream as http2.Http2Stream).session?.socket);
   virtualizeRoundTrips(baseOf(session));
   virtualizeResponses(factory, baseOf(session));
-  if (process.version.startsWith("v20.")) refuseAtResetLimit(streams);
-  else liftResetLimit();
+  liftResetLimit();
 }
 
-/** nghttp2 closes a connection after so many resets, plus 33 for each second of the real clock. */
-const resetBurst = 1000;
-
-/** Node.js 20 has no option for the limit. */
-export function refuseAtResetLimit(streams: object): void {
-  const counts = new WeakMap<object, number>();
-  const { NGHTTP2_CANCEL, NGHTTP2_SESSION_SERVER } = http2.constants;
-  intercept(streams, "_destroy", (stream) => {
-    const { session, aborted, rstCode } = stream as unknown as http2.Http2Stream;
-    if (session?.type !== NGHTTP2_SESSION_SERVER || session.closed || session.destroyed) return;
-    if (!aborted && rstCode !== NGHTTP2_CANCEL) return;
-    counts.set(session, (counts.get(session) ?? 0) + 1);
-    if (counts.get(session) !== resetBurst) return;
-    lifeInTurn()?.guard(() =>
-      refuseUse(`cancelling ${resetBurst} streams of one HTTP/2 connection`, "use Node.js 22 or later"),
-    );
-  });
-}
-
+/** nghttp2 closes a connection after 1,000 resets, plus 33 for each second of the real clock. */
 export function liftResetLimit(): void {
   const limits = { streamResetBurst: 1e9, streamResetRate: 1e9 };
   for (const name of ["createServer", "createSecureServer"]) {

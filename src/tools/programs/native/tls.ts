@@ -34,7 +34,7 @@ const now = () => (lifeInTurn()?.host.now() ?? 0) / millisecond;
 
 export function virtualizeTls(factory: HandleFactory): void {
   const sample = {};
-  new net.Socket({ handle: sample, manualStart: true } as net.SocketConstructorOpts);
+  new net.Socket(Object({ handle: sample, manualStart: true }));
   const owner = symbolOn(sample, "owner_symbol");
   const prototype = tls.TLSSocket.prototype as InternalSocket;
   const real = prototype._wrapHandle;
@@ -176,7 +176,7 @@ export class PaddingFilter {
 
   filter(data: Uint8Array): Buffer {
     const parts: Uint8Array[] = [];
-    for (let offset = 0; offset < data.length; ) {
+    for (let offset = 0; offset < data.length;) {
       const part = data.subarray(offset, offset + (this.#remaining || 1));
       offset += part.length;
       if (this.#remaining > 0) this.#remaining -= part.length;
@@ -242,7 +242,7 @@ export function ticketSurplus(session: Buffer): { readonly issued: number; reado
 function fieldsOf(der: Buffer): Buffer[] {
   const lengthBytes = (offset: number) => Math.max(0, der.readUInt8(offset + 1) - 0x80);
   const fields: Buffer[] = [];
-  for (let offset = 2 + lengthBytes(0); offset < der.length; ) {
+  for (let offset = 2 + lengthBytes(0); offset < der.length;) {
     const more = lengthBytes(offset);
     const end = offset + 2 + more + (more === 0 ? der.readUInt8(offset + 1) : der.readUIntBE(offset + 2, more));
     fields.push(der.subarray(offset, end));

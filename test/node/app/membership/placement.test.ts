@@ -55,7 +55,7 @@ test("an unreachable gateway takes turns with other members, backing off to a di
   expect(rig.extension.links.size).toBe(2);
 });
 
-test("from any tree, the plan leads to one in which each region and zone has one way in", () => {
+test("from any tree, the plan leads to one in which each region and zone has one way in", async () => {
   const member = fc.record({ pick: fc.nat(), tiers: fc.array(fc.constantFrom("a", "b", "c"), { maxLength: 3 }) });
   const property = fc.property(fc.array(member, { maxLength: 60, size: "max" }), (drawn) => {
     const members = drawn.map(({ pick, tiers }, index) => ({
@@ -71,5 +71,5 @@ test("from any tree, the plan leads to one in which each region and zone has one
       expect(gateways.length).toBeLessThanOrEqual(1);
     }
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

@@ -25,7 +25,7 @@ async function written(options: { ttl?: string } = {}, more: object = {}) {
   return { sim, told, reads: (at = ids) => Promise.all(at.map((id) => sim.node(id).getInfo("k"))) };
 }
 
-test("an ownership has the documented bits, and keeps its ttl within 0.2 %", () => {
+test("an ownership has the documented bits, and keeps its ttl within 0.2 %", async () => {
   expect(nanosecondsSince1970(encodeOwnership({ owner: 0x00005_abcde, ttl: 2e9 }))).toBe(0x7f_00005_abcde_0fd1n);
   const property = fc.property(fc.integer({ min: 0, max: 2 ** 40 - 1 }), fc.nat(), (owner, milliseconds) => {
     const parsed = parseOwnership(encodeOwnership({ owner, ttl: milliseconds * 1e6 }))!;
@@ -33,7 +33,7 @@ test("an ownership has the documented bits, and keeps its ttl within 0.2 %", () 
     expect(parsed.ttl).toBeGreaterThanOrEqual(milliseconds * 1e6);
     expect(parsed.ttl).toBeLessThanOrEqual(milliseconds * 1.002e6);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 describe("an ephemeral value", { tags: "slow" }, () => {

@@ -98,8 +98,8 @@ function reachedBy(edges: readonly string[]): Set<string> {
   return reached;
 }
 
-test("a cluster that is dumped after faults and imported has the same connections, and traffic within 10 %", () => {
-  fc.assert(
+test("a cluster that is dumped after faults and imported has the same connections, and traffic within 10 %", async () => {
+  await fc.assert(
     fc.property(clusters, (cluster) => {
       const {
         original,

@@ -57,7 +57,7 @@ async function statusesOf(scenario: Scenario): Promise<ObservedCluster> {
 
 test("the status of a simulated cluster is imported with the same nodes, keys, sizes and intervals", async () => {
   await fc.assert(
-    fc.asyncProperty(scenarios, async (text) => {
+    fc.property(scenarios, async (text) => {
       const original = parse(text);
       const observed = await statusesOf(original);
       expect(observed.skipped).toEqual([]);
