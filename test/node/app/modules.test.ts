@@ -108,6 +108,7 @@ test.each([
   ["node.addInfo('at', Date.now())", "Date.now reads the real clock"],
   ["node.addInfo('year', new Date().getFullYear())", "new Date() reads the real clock"],
   ["node.subscribe('k', () => performance.now()); node.addInfo('k', 1)", "performance.now reads the real clock"],
+  ["node.addInfo('at', Temporal.Now.instant().toString())", "Temporal.Now reads the real clock"],
   ["Math.random() > 2 && node.stop()", "Math.random does not follow the seed"],
 ])("verify finds %s", async (code, finding) => {
   const folder = project({

@@ -53,7 +53,7 @@ describe("timers", () => {
     ["generating a key", 1, () => promisify(crypto.generateKey)("aes", { length: 128 })],
     ["generating and checking a prime", 2, () => promisify(crypto.generatePrime)(8).then(promisify(crypto.checkPrime))],
     ["a file operation", 1, () => fs.promises.stat(".")],
-    ["compressing and flushing", 2, () => promisify(zlib.gzip)("")],
+    ["compression", 1, () => promisify(zlib.gzip)("")],
   ])("%s takes %d µs", async (_, expected, wait) => expect(await timeOf(wait)).toBe(expected));
 
   test("a promised interval keeps its rhythm under a slow loop", async () => {
@@ -116,11 +116,20 @@ describe("clocks and the machine", () => {
     await sim.advance("4500 ms");
     const read = () => ({
       dates: [new Date().toISOString(), Date().slice(16, 24), new Date(5).getTime(), new Date().constructor === Date],
+      temporal: [
+        ...["instant", "timeZoneId", "zonedDateTimeISO", "plainDateTimeISO"].map((name) => `${Temporal.Now[name]()}`),
+        `${Temporal.Now.plainDateISO("America/New_York")} ${Temporal.Now.plainTimeISO("Asia/Tokyo")}`,
+        Temporal.Now.instant().toLocaleString() === new Date().toLocaleString(),
+      ],
       process: [performance.now(), process.uptime(), performance.timeOrigin, perf.performance.eventLoopUtilization()],
       machine: [os.uptime(), os.cpus()[0].times.idle, process.hrtime(), process.hrtime([1, 6e8]), process.pid],
     });
     expect(await sim.run(2, read)).toEqual({
       dates: ["2025-01-01T01:00:04.500Z", "01:00:04", 5, true],
+      temporal: [
+        ...["2025-01-01T01:00:04.5Z", "UTC", "2025-01-01T01:00:04.5+00:00[UTC]", "2025-01-01T01:00:04.5"],
+        ...["2024-12-31 10:00:04.5", true],
+      ],
       process: [2500, 2.5, Date.parse("2025-01-01T00:00:02Z"), { idle: 2500, active: 0, utilization: 0 }],
       // The second life of the second of two nodes is the fourth process.
       machine: [4.5, 4500, [4, 5e8], [2, 9e8], 1004],

@@ -30,6 +30,8 @@ export function virtualizeLocale(): void {
   for (const name of Object.getOwnPropertyNames(Intl))
     if ("supportedLocalesOf" in Reflect.get(Intl, name)) localize(Intl, name, name === "DateTimeFormat");
   for (const part of ["", "Date", "Time"]) localize(Date.prototype, `toLocale${part}String`, true);
+  for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(globalThis.Temporal ?? {})))
+    if (typeof value === "function") localize(value.prototype, "toLocaleString", name === "Instant");
   for (const { prototype } of [Number, BigInt]) localize(prototype, "toLocaleString");
   for (const part of ["Lower", "Upper"]) localize(String.prototype, `toLocale${part}Case`);
   const compare: Callback = virtualize(String.prototype, "localeCompare", function (_, other, locales, options) {
