@@ -1,5 +1,6 @@
 /**
- * As long as 127.0.0.1:26257 for all nodes up to 99,999, since the protocol's size formulas assume that length (A.4).
+ * A node's address, such as `node00007:26257`. Addresses travel in messages, so the id is padded: up to node 99,999,
+ * each has 15 characters like `127.0.0.1:26257`, and a message's size does not depend on who is named in it.
  */
 export function addressOf(id: number): string {
   let address = addresses.get(id);
