@@ -1,5 +1,5 @@
 // Loads the command's CommonJS bundle with the bytecode that V8 compiled for earlier commands. Node's own compile cache
-// needs version 22, and is not written by a thread that is terminated.
+// leaves out the functions that V8 compiles at their first call, which are most of them.
 
 import { accessSync, constants, mkdirSync, readFileSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
