@@ -54,11 +54,7 @@ export class Remarks {
 
   add(name: string, scenario: Scenario | ReportedScenario): void {
     this.#scenarios++;
-    for (const remark of remarksBeforeRun(scenario)) {
-      const names = this.#names.get(remark) ?? [];
-      names.push(name);
-      this.#names.set(remark, names);
-    }
+    for (const remark of remarksBeforeRun(scenario)) this.#names.getOrInsert(remark, []).push(name);
   }
 
   /** Prints each once, on standard error. Returns those printed, for the summary to leave out. */

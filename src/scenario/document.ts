@@ -97,8 +97,8 @@ class Reader {
       throw new ScenarioError(place, `aliases stand for more than ${maxAliasedValues} values`);
     }
     if (isAlias(node)) {
-      if (!this.#targets.has(node)) this.#targets.set(node, this.#anchors.get(node.source));
-      return this.#aliased(node.source, this.#targets.get(node), place, depth);
+      const target = this.#targets.getOrInsert(node, this.#anchors.get(node.source));
+      return this.#aliased(node.source, target, place, depth);
     }
     this.#noteAnchor(node);
     if (isScalar(node)) return { kind: "scalar", place, value: this.#scalar(node.value, place) };

@@ -125,9 +125,7 @@ function isOptional(field: z.ZodType): field is z.ZodOptional | z.ZodExactOption
 const kinds = new WeakMap<z.ZodType, OutlineKind>();
 
 function kindOf(field: z.ZodType): OutlineKind {
-  const kind = kinds.get(field) ?? newKindOf(field);
-  kinds.set(field, kind);
-  return kind;
+  return kinds.getOrInsertComputed(field, newKindOf);
 }
 
 function newKindOf(field: z.ZodType): OutlineKind {

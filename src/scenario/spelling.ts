@@ -32,8 +32,8 @@ export function nameFinder(known: readonly string[]): (name: string) => number {
   const exact = new Map<string, number>();
   const plain = new Map<string, number>();
   for (const [index, name] of known.entries()) {
-    if (!exact.has(name)) exact.set(name, index);
-    if (!plain.has(plainName(name))) plain.set(plainName(name), index);
+    exact.getOrInsert(name, index);
+    plain.getOrInsert(plainName(name), index);
   }
   return (name) => exact.get(name) ?? plain.get(plainName(name)) ?? -1;
 }

@@ -32,8 +32,7 @@ export function entriesByKind({ workload, cluster }: Scenario): ReadonlyMap<stri
   const byKind = new Map<string, Entry[]>();
   const counts = new Map<string, number>();
   for (const entry of all.sort((a, b) => b.size - a.size)) {
-    const entries = byKind.get(patternOfTemplate(entry.key)) ?? [];
-    byKind.set(patternOfTemplate(entry.key), entries);
+    const entries = byKind.getOrInsert(patternOfTemplate(entry.key), []);
     // Duplicates are numbered by their rank in size, which survives reordered lines and slightly larger values.
     const count = (counts.get(entry.name) ?? 0) + 1;
     counts.set(entry.name, count);

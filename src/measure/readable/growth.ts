@@ -65,7 +65,7 @@ function growthOf(keys: readonly KeyHistory[], end: Time): number {
 
 function afterSetUp(keys: readonly KeyHistory[], setUp: Duration): KeyHistory[] {
   const firsts = new Map<number, Time>();
-  for (const { creator, createdAt } of keys) if (!firsts.has(creator)) firsts.set(creator, createdAt);
+  for (const { creator, createdAt } of keys) firsts.getOrInsert(creator, createdAt);
   return keys.filter(({ creator, createdAt }) => createdAt > (firsts.get(creator) ?? 0) + setUp);
 }
 

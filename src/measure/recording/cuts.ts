@@ -35,9 +35,7 @@ export function cutsBetweenSites(isHit: (from: number, to: number) => boolean, {
   const byDestinations = new Map<string, { from: number[]; to: number[] }>();
   for (const from of sites) {
     const to = sites.filter((site) => isHit(from, site));
-    const group = byDestinations.get(to.join());
-    if (group === undefined) byDestinations.set(to.join(), { from: [from], to });
-    else group.from.push(from);
+    byDestinations.getOrInsert(to.join(), { from: [], to }).from.push(from);
   }
   const nodesOf = (some: readonly number[]) => some.flatMap((site) => members[site] ?? []);
   return [...byDestinations.values()]

@@ -218,8 +218,7 @@ export class SpreadTracker {
 
   memoryLost(node: number): void {
     this.#kept.delete(node);
-    const forgotten = this.#forgotten.get(node) ?? new Map();
-    this.#forgotten.set(node, forgotten);
+    const forgotten = this.#forgotten.getOrInsert(node, new Map());
     for (const key of this.keys.values()) {
       if (key.latest !== null && hasVersion(node, key.latest)) forgotten.set(key, key.latest);
       for (const sequence of key.sequences) sequence.held[sequence.heldAt + node] = 0;

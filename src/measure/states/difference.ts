@@ -30,10 +30,7 @@ function differ(states: readonly Held[]): boolean {
 /** Says which nodes hold which value, the rarest first, as in `1 on node 2; 7 on nodes 1, 3–4`. */
 export function formatHolders(values: readonly (readonly [node: number, text: string])[]): string {
   const holders = new Map<string, number[]>();
-  for (const [node, text] of values) {
-    if (!holders.has(text)) holders.set(text, []);
-    holders.get(text)?.push(node);
-  }
+  for (const [node, text] of values) holders.getOrInsert(text, []).push(node);
   const shown = [...holders].sort(([, a], [, b]) => a.length - b.length).slice(0, maxValues);
   const common = commonPrefix(shown.map(([text]) => text).filter(({ length }) => length > maxLength));
   const words = shown.map(

@@ -13,11 +13,9 @@ export function clocksProbe(): Probe & { readonly wallTime: WallTime } {
   return {
     fault(time, effect, isActive) {
       if (effect.kind !== "clock") return;
-      const skew = skews.get(effect) ?? { offset: effect.offset, drift: effect.drift, since: time };
-      skews.set(effect, skew);
+      const skew = skews.getOrInsert(effect, { offset: effect.offset, drift: effect.drift, since: time });
       for (const node of effect.nodes) {
-        const clock = clocks.get(node) ?? new WallClock();
-        clocks.set(node, clock);
+        const clock = clocks.getOrInsertComputed(node, () => new WallClock());
         if (isActive) clock.add(skew);
         else clock.remove(skew);
       }

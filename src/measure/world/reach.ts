@@ -137,11 +137,7 @@ function unconnectedComponents(
 ): Map<number, number> {
   const firsts = new Map<string, number>();
   const components = new Map<number, number>();
-  for (const node of live) {
-    const kind = classOf(node);
-    if (!firsts.has(kind)) firsts.set(kind, node);
-    components.set(node, firsts.get(kind) ?? node);
-  }
+  for (const node of live) components.set(node, firsts.getOrInsert(classOf(node), node));
   const all = { clientPeers: () => [...firsts.values()] };
   const ofFirsts = componentsOf(new Map(all.clientPeers().map((first) => [first, all])), works);
   for (const [node, first] of components) {

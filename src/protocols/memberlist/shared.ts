@@ -31,9 +31,7 @@ export class SharedByNodes {
   }
 
   static of(host: Pick<Host, "nodes" | "placeOf">, options: MemberlistOptions): SharedByNodes {
-    const shared = byOptions.get(options) ?? new SharedByNodes(host, options);
-    byOptions.set(options, shared);
-    return shared;
+    return byOptions.getOrInsertComputed(options, () => new SharedByNodes(host, options));
   }
 
   /** Numbers keys, so that a store is an array. Seeds may share the numbers: nothing may depend on their order. */

@@ -26,8 +26,7 @@ export class ZoneRouting {
     const bySite = new Map<string, Zone>();
     this.#zoneOf = Array.from({ length: host.nodes }, (_, index) => {
       const { site, group } = host.placeOf(index + 1);
-      const zone = bySite.get(site) ?? { members: [], bridges: [] };
-      bySite.set(site, zone);
+      const zone = bySite.getOrInsert(site, { members: [], bridges: [] });
       (isBridgeGroup(group) ? zone.bridges : zone.members).push(index + 1);
       return zone;
     });

@@ -61,7 +61,7 @@ export class Linker {
       throw new TypeError(`${specifier} ${isJson ? 'needs `with { type: "json" }`' : `is not of type "${type}"`}`);
     if (isEsModule(target)) return target;
     const isRequired = importer.targetsCommonJs;
-    return cached(this.#foreign[isRequired ? "required" : "imported"], target, () => ({ target, isRequired }));
+    return this.#foreign[isRequired ? "required" : "imported"].getOrInsert(target, { target, isRequired });
   }
 
   /** Throws, with the place, if the module or any that it imports asks for a module or an export that does not exist. */
@@ -100,7 +100,7 @@ export class Linker {
   }
 
   #requestedBy(importer: EsModule, request: ModuleRequest): Module {
-    return cached(this.#requested, request, () => {
+    return this.#requested.getOrInsertComputed(request, () => {
       try {
         return this.imported(importer, request);
       } catch (error) {
@@ -113,7 +113,7 @@ export class Linker {
 
   /** Leaves out the names on which several `export *` disagree. */
   exportsOf(module: Module): ReadonlyMap<string, Binding> {
-    return cached(this.#exports, module, () => {
+    return this.#exports.getOrInsertComputed(module, () => {
       const all = [...this.#namesOf(module)].map((name) => [name, this.#export(module, name, [])] as const);
       return new Map(all.flatMap(([name, found]) => (found === null || found === "ambiguous" ? [] : [[name, found]])));
     });
@@ -144,7 +144,7 @@ export class Linker {
   }
 
   #namesOf(module: Module): ReadonlySet<string> {
-    return cached(this.#names, module, () => {
+    return this.#names.getOrInsertComputed(module, () => {
       const modules = new Set([module]);
       for (const one of modules)
         if (one.record) for (const request of one.record.starExports) modules.add(this.#requestedBy(one, request));
@@ -209,10 +209,4 @@ export class MissingExport extends SyntaxError {
     super(`${request.specifier} has no export named "${name}"${reason}`);
     placed(this, placeIn(importer.source, offset));
   }
-}
-
-export function cached<Key, Value>(known: Map<Key, Value>, key: Key, create: () => Value): Value {
-  const value = known.get(key) ?? create();
-  known.set(key, value);
-  return value;
 }

@@ -108,10 +108,9 @@ function listsInFile(readFileAt: ReadFileAt, names: NodeNames): List[] {
     const [own, known] = [table.text(row, "node"), table.text(row, "knows")];
     const name = nameIn(own);
     const fail = (problem: string) => failAt(row, table.index("node"), problem);
-    const list = found.get(name) ?? { name, who: idsOf(row, "node", own), knows: [], fail };
+    const list = found.getOrInsertComputed(name, () => ({ name, who: idsOf(row, "node", own), knows: [], fail }));
     const several = find(known) >= 0 ? [known] : known.split(/[\s,;]+/).filter((text) => !/^[-–—]?$/.test(text));
     list.knows = [...new Set([...list.knows, ...several.flatMap((text) => idsOf(row, "knows", text))])];
-    found.set(name, list);
   }
   source.note(`${table.describe()}; ${found.size} ${found.size === 1 ? "list" : "lists"}`, table.remarks());
   return [...found.values()];

@@ -51,10 +51,7 @@ export function resolveNodeNames(
   nodes.forEach(({ site, region, group }, index) => {
     if (region !== undefined) named.get(region)?.push(index + 1);
     named.get(sites[site] ?? "")?.push(index + 1);
-    if (group === "") return;
-    const members = groups.get(group) ?? [];
-    members.push(index + 1);
-    groups.set(group, members);
+    if (group !== "") groups.getOrInsert(group, []).push(index + 1);
   });
   for (const [group, members] of groups) named.set(group, members);
   named.set("all", ids);

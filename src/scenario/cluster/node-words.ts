@@ -20,15 +20,8 @@ export function nodeSitesOf(nodes: readonly NodePlace[], sites: readonly string[
   nodes.forEach(({ group, site, region }, index) => {
     const before = nodes[index - 1];
     if (before?.site !== site || before.group !== group) {
-      const key = `${site} ${group}`;
-      const place = found.get(key) ?? {
-        group,
-        site: sites[site] ?? String(site),
-        ...(region && { region }),
-        nodes: [],
-      };
-      found.set(key, place);
-      ids = place.nodes;
+      const place = { group, site: sites[site] ?? String(site), ...(region && { region }), nodes: [] };
+      ids = found.getOrInsert(`${site} ${group}`, place).nodes;
     }
     ids.push(index + 1);
   });
@@ -83,9 +76,8 @@ function largestFirst(a: NamedNodes, b: NamedNodes): number {
 }
 
 function setsBy(places: readonly NodeSite[], nameOf: (place: NodeSite) => string) {
-  const members = new Map<string, number[]>();
-  for (const place of places) members.set(nameOf(place), [...(members.get(nameOf(place)) ?? []), ...place.nodes]);
-  return [...members].map(([name, ids]) => ({ name, members: ids }));
+  const sets = Map.groupBy(places, nameOf);
+  return [...sets].map(([name, own]) => ({ name, members: own.flatMap(({ nodes }) => nodes) }));
 }
 
 /** Ascending ids in short: "1–15, 18". Beyond `most` ranges the rest is counted. */

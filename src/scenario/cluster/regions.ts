@@ -30,11 +30,8 @@ export function nodesByTier(
     // A tier of one node is its id, by which it is selected anyway.
     const tiers = tiersOf(place.group).filter(({ value }) => !value.includes("{node}"));
     const names = tiers.flatMap(({ key, value }) => [value, `${key}=${value}`]);
-    for (const name of new Set(names.map((each) => tidyName(filledIn(each, index + 1, place, sites))))) {
-      const members = found.get(name) ?? [];
-      members.push(index + 1);
-      found.set(name, members);
-    }
+    for (const name of new Set(names.map((each) => tidyName(filledIn(each, index + 1, place, sites)))))
+      found.getOrInsert(name, []).push(index + 1);
   }
   return found;
 }

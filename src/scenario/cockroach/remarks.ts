@@ -79,8 +79,7 @@ function separateParts({ cluster: { join, nodes, initialConnections } }: Scenari
   for (const [index, { cluster }] of nodes.entries()) {
     // Nodes of another cluster are to stay apart.
     if (cluster !== nodes[0]?.cluster) continue;
-    const root = rootOf(index);
-    members.set(root, [...(members.get(root) ?? []), index + 1]);
+    members.getOrInsert(rootOf(index), []).push(index + 1);
   }
   if (members.size < 2) return [];
   const parts = [...members.values()].slice(0, 3).map((ids) => formatIds(ids, 3));

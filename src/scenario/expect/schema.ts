@@ -92,8 +92,7 @@ function kindOf(metric: Metric) {
 
 function fieldOf(metric: Metric) {
   const key = `${metric.unit} ${metric.qualifiers} ${metric.name === hintsAtInfos} ${takesShare(metric.name)} ${isSigned(metric)} ${rateFor(metric.name)} ${usualLimit(metric)}`;
-  const kind = kinds.get(key) ?? kindOf(metric);
-  kinds.set(key, kind);
+  const kind = kinds.getOrInsertComputed(key, () => kindOf(metric));
   return kind.describe(`Limits on the metric "${wordingOf(metric)}".`);
 }
 

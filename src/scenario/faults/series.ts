@@ -11,9 +11,7 @@ export function faultSeries(faults: readonly Fault[]): number[][] {
   const families = new Map<string | number, number[]>();
   for (const [index, fault] of faults.entries()) {
     const family = fault.kind === "churn" ? index : "each" in fault && fault.kind !== "upgrade" ? "outage" : fault.kind;
-    const members = families.get(family) ?? [];
-    members.push(index);
-    families.set(family, members);
+    families.getOrInsert(family, []).push(index);
   }
   return [...families.values()]
     .flatMap((members) => (members.length > maxApart ? [members] : members.map((index) => [index])))

@@ -1,4 +1,5 @@
 import type * as z from "zod";
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Random } from "../../kernel/random.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { regionOfSite } from "../network/regions.ts";
@@ -91,11 +92,5 @@ export function nodesByRegion(placement: NodePlacement): Map<number, number[]> {
 
 /** The nodes of each site that has any, in the order of the sites' first nodes. */
 export function nodesBySite({ siteOf }: NodePlacement): Map<number, number[]> {
-  const bySite = new Map<number, number[]>();
-  for (const [node, site] of siteOf.entries()) {
-    const nodes = bySite.get(site) ?? [];
-    nodes.push(node);
-    bySite.set(site, nodes);
-  }
-  return bySite;
+  return Map.groupBy(siteOf.keys(), (node) => assertDefined(siteOf[node]));
 }

@@ -271,8 +271,7 @@ class Attributes {
   rest(): void {
     for (const [plain, [name, text]] of this.#values) {
       if (this.#read.has(plain) || descriptive.test(plain) || !/^[+-]?\.?\d/.test(text)) continue;
-      const names = this.#shared.unread.get(this.#kind) ?? new Set();
-      this.#shared.unread.set(this.#kind, names.add(name));
+      this.#shared.unread.getOrInsert(this.#kind, new Set()).add(name);
     }
   }
 

@@ -123,11 +123,7 @@ function studyOf(
 /** Points name the same files over and over again. */
 export function remembering(read: (path: string) => string): (path: string) => string {
   const texts = new Map<string, string>();
-  return (path) => {
-    const text = texts.get(path) ?? read(path);
-    texts.set(path, text);
-    return text;
-  };
+  return (path) => texts.getOrInsertComputed(path, read);
 }
 
 export function withoutSections(tree: WrittenMapping, keys: readonly string[]): WrittenMapping {

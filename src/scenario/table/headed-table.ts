@@ -166,7 +166,7 @@ export class HeadedTable<Column extends string> {
 
   /** Records an assumption. Of those with the same `topic`, such as one that quotes its row, the first is kept. */
   note(assumption: string, topic = assumption): void {
-    if (!this.#remarks.has(topic)) this.#remarks.set(topic, assumption);
+    this.#remarks.getOrInsert(topic, assumption);
   }
 
   /** What was assumed and ignored so far. */

@@ -151,12 +151,11 @@ export class TimeReader<Column extends string> {
   }
 
   #unit(column: Column): Duration | undefined {
-    if (!this.#units.has(column)) {
+    return this.#units.getOrInsertComputed(column, () => {
       const heading = this.#table.heading(column);
       const [last = ""] = /(?<!of |\w)\w+$/.exec(headingWords(heading)) ?? [];
-      this.#units.set(column, unitIn(heading) ?? spanUnitOf(last));
-    }
-    return this.#units.get(column);
+      return unitIn(heading) ?? spanUnitOf(last);
+    });
   }
 
   #fail(row: TableRow, column: Column, expected: string): never {

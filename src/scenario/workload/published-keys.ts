@@ -35,10 +35,7 @@ export function listedKeys(item: WorkloadItem, { cluster, network }: Pick<Scenar
 /** Each key of a recording, with the nodes that publish it. */
 function replayedKeys(infos: readonly ReplayedInfo[]): { readonly key: string; readonly from: readonly number[] }[] {
   const found = new Map<string, Set<number>>();
-  for (const { key, node } of infos) {
-    const from = found.get(key) ?? new Set();
-    found.set(key, from.add(node));
-  }
+  for (const { key, node } of infos) found.getOrInsert(key, new Set()).add(node);
   return [...found].map(([key, from]) => ({ key, from: [...from] }));
 }
 
@@ -50,13 +47,7 @@ function byPlace(
   sites: readonly string[],
 ): KeyForm[] {
   if (!/\{(?:group|site|region|zone)\}/.test(key)) return [{ form: key, nodes: from, of: of ?? [] }];
-  const forms = new Map<string, number[]>();
-  for (const node of from) {
-    const form = withPlace(key, assertDefined(places[node - 1]), sites);
-    const nodes = forms.get(form) ?? [];
-    nodes.push(node);
-    forms.set(form, nodes);
-  }
+  const forms = Map.groupBy(from, (node) => withPlace(key, assertDefined(places[node - 1]), sites));
   return [...forms].map(([form, nodes]) => ({ form, nodes, of: of ?? [] }));
 }
 

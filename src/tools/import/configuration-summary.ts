@@ -30,9 +30,8 @@ export function configurationSummary(read: ReadConfiguration): string {
 export function unusedLines(unused: ReadConfiguration["unused"]): string[] {
   const byReason = new Map<string, Map<string, string>>();
   for (const setting of unused) {
-    const byName = byReason.get(setting.reason) ?? new Map<string, string>();
+    const byName = byReason.getOrInsert(setting.reason, new Map());
     byName.set(setting.name, at(setting) + (byName.has(setting.name) ? " and in earlier files" : ""));
-    byReason.set(setting.reason, byName);
   }
   return [...byReason].flatMap(([reason, byName]) => {
     const places = [...byName.values()];

@@ -214,8 +214,5 @@ export function refuseUse(what: string, hint?: string): never {
 /** State that each life has for itself, made on first use. */
 export function perLife<State>(create: (life: Life) => State): (life: Life) => State {
   const states = new WeakMap<Life, State>();
-  return (life) => {
-    if (!states.has(life)) states.set(life, create(life));
-    return states.get(life) as State;
-  };
+  return (life) => states.getOrInsertComputed(life, create);
 }

@@ -47,11 +47,7 @@ export class ScenarioStore {
   }
 
   #bodyOf(scenario: Scenario): ScenarioBody {
-    const known = this.#written.get(scenario);
-    if (known !== undefined) return known;
-    const body = encodeScenario(scenario);
-    this.#written.set(scenario, body);
-    return body;
+    return this.#written.getOrInsertComputed(scenario, encodeScenario);
   }
 }
 

@@ -58,15 +58,10 @@ export function readSides(request: SidesRequest, source: Source): ComparedSide[]
   if (isReal && report !== undefined) throw new UserError(`${report.file}: --real applies to scenarios`);
   checkSeeds(sides);
   const resolved = new Map<string, ComparedSide[]>();
-  const sidesWith = (values: AutoValues) => {
-    const key = String(Object.entries(values));
-    if (!resolved.has(key))
-      resolved.set(
-        key,
-        sides.map((side) => withValues(side, values, source)),
-      );
-    return assertDefined(resolved.get(key));
-  };
+  const sidesWith = (values: AutoValues) =>
+    resolved.getOrInsertComputed(String(Object.entries(values)), () =>
+      sides.map((side) => withValues(side, values, source)),
+    );
   const varied = sides
     .flatMap((side) => (side.kind === "scenario" ? side.overrides.slice(request.both.length) : []))
     .map((setting) => setting.slice(0, setting.indexOf("=")));

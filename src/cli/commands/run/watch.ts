@@ -43,7 +43,7 @@ export async function watchScenarios(
   const command = shellCommand(["npx", "gossipsim", "run", ...request.files]);
   for (;;) {
     const versions = new Map<string, string>();
-    const onRead = (file: string) => void versions.set(file, versions.get(file) ?? versionOf(file, io));
+    const onRead = (file: string) => void versions.getOrInsertComputed(file, () => versionOf(file, io));
     const cancel = new AbortController();
     const interrupted = AbortSignal.any([io.interrupted, cancel.signal]);
     const open = request.open && previous.size === 0;

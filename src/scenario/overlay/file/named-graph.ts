@@ -42,9 +42,7 @@ export class NamedGraph {
 
   /** Returns the index of a node, and adds it if it is new. Names with the same `key` are one node. */
   node(name: string, key = name): number {
-    const index = this.#indices.get(key) ?? this.names.push(name) - 1;
-    this.#indices.set(key, index);
-    return index;
+    return this.#indices.getOrInsertComputed(key, () => this.names.push(name) - 1);
   }
 
   connect(a: string, b: string, attributes?: Attributes): void {

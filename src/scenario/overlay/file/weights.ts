@@ -182,7 +182,7 @@ function linksOf(
     if (there === back) continue;
     const known = all.get(there) ?? all.get(back);
     if (known === undefined && readLatency(plainNumber(cellText(edge.row, 0)), 1) === null) reportMissing(edge);
-    for (const pair of [there, back]) if (!all.has(pair)) all.set(pair, known ?? 0);
+    for (const pair of [there, back]) all.getOrInsert(pair, known ?? 0);
   }
   return Array.from(all, ([pair, latency]) => ({ ...sitesOfPair(pair), latency, rate: Number.POSITIVE_INFINITY }));
 }

@@ -66,9 +66,7 @@ function byPair(rows: readonly Measurement[], values: readonly (number | undefin
   const samples = new Map<number, number[]>();
   for (const [index, { from, to }] of rows.entries()) {
     const [pair, value] = [from * maxSites + to, values[index]];
-    if (value === undefined) continue;
-    if (samples.has(pair)) samples.get(pair)?.push(value);
-    else samples.set(pair, [value]);
+    if (value !== undefined) samples.getOrInsert(pair, []).push(value);
   }
   return samples;
 }

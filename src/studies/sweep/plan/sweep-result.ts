@@ -136,7 +136,7 @@ function kindsOfPoints({ sweep, settingsAt, scenarioAt }: Plan["study"], pattern
     const kind = settingsAt(point)
       .filter((setting) => pattern.test(setting))
       .join();
-    if (!firsts.has(kind)) firsts.set(kind, point);
+    firsts.getOrInsert(kind, point);
   }
   return [...firsts.values()].map(scenarioAt);
 }

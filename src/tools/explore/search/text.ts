@@ -87,7 +87,7 @@ export function formatNeeded({ tree, needed, isMinimal }: Shrunk): string[] {
     const field = path.replace(/(\.\d+)+$/, "");
     // A path cannot be followed through a key that contains a dot.
     const value = writtenAt(tree, path.split("."));
-    fields.set(field, [...(fields.get(field) ?? []), value === undefined ? "see below" : inFlowStyle(value)]);
+    fields.getOrInsert(field, []).push(value === undefined ? "see below" : inFlowStyle(value));
   }
   const lines = [...fields].map(([field, values]) => `  ${visibleLine(`${field}: ${values.join(", ")}`)}`);
   return lines.length === 0 ? [] : ["The failure goes away if you remove any one of these:", ...lines];

@@ -56,8 +56,7 @@ export function captureFormatter({ from, isCompressed, write }: FormatterOptions
     const stream = notes.word();
     const side = notes.word() as Side;
     const opening = notes.word();
-    const ends = streams.get(stream) ?? ([new NotedMessages(), new NotedMessages()] as const);
-    streams.set(stream, ends);
+    const ends = streams.getOrInsertComputed(stream, () => [new NotedMessages(), new NotedMessages()]);
     message = { stream, opening, whole: ends[side].read(notes, room) };
   };
 

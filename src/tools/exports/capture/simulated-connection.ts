@@ -110,8 +110,7 @@ export class SimulatedConnection {
 
   #payload(side: Side, content: Content, length: number): Buffer {
     if (typeof content === "object") {
-      const stream = this.#streams.get(content.stream) ?? this.#newStream();
-      this.#streams.set(content.stream, stream);
+      const stream = this.#streams.getOrInsertComputed(content.stream, () => this.#newStream());
       const whole = this.#isCompressed ? compressed(content.whole) : content.whole;
       const data = dataFrames(stream, whole, this.#isCompressed);
       return content.opening > 0 ? Buffer.concat([openStream(stream, content.opening, this.#target), data]) : data;

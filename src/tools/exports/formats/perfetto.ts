@@ -138,8 +138,7 @@ class Lanes {
 
   /** The first track that is free for a slice. Slices come in the order of their ends. */
   trackFor(node: number, since: Time, until: Time): number {
-    const lanes = this.#byNode.get(node) ?? [{ track: node, busyUntil: 0 }];
-    this.#byNode.set(node, lanes);
+    const lanes = this.#byNode.getOrInsertComputed(node, () => [{ track: node, busyUntil: 0 }]);
     let lane = lanes.find(({ busyUntil }) => busyUntil <= since);
     if (lane === undefined) {
       lane = { track: this.#nextTrack++, busyUntil: 0 };

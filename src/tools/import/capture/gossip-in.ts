@@ -74,10 +74,9 @@ function messagesIn<Message extends Request | Response>(
     const streams = new Map<number, Buffer[]>();
     for (const { type, stream, payload } of framesIn(run.subarray(start)).frames) {
       if (type !== frameType.data) continue;
-      const parts = streams.get(stream) ?? [];
+      const parts = streams.getOrInsert(stream, []);
       // The first one may be the rest of a message.
       if (isFromStart || parts.length > 0 || isOneMessage(payload)) parts.push(payload);
-      streams.set(stream, parts);
     }
     return [...streams.values()].flatMap((parts) => decodeAll(parts, decode));
   });

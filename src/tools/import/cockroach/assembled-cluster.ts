@@ -108,7 +108,7 @@ function allNodes(known: Known): Pick<ObservedCluster, "nodes" | "assumed"> {
   const { told } = known;
   const described = new Map(known.descriptors.filter(({ nodeId }) => nodeId > 0).map((each) => [each.nodeId, each]));
   const storesOf = new Map<number, number[]>();
-  for (const { storeId, nodeId } of known.stores) storesOf.set(nodeId, [...(storesOf.get(nodeId) ?? []), storeId]);
+  for (const { storeId, nodeId } of known.stores) storesOf.getOrInsert(nodeId, []).push(storeId);
   const ids = new Set([...described.keys(), ...told.keys()]);
   for (const { client, server } of known.connections) ids.add(client).add(server);
   // Descriptors of stores live for a minute or two, so that a removed node may still have some.

@@ -1,6 +1,6 @@
 import { meanOrNull } from "../../../kernel/sum.ts";
 import type { Duration } from "../../../kernel/time.ts";
-import { type ObservedCluster, type ObservedInfo, publishingInterval } from "./cluster.ts";
+import { type ObservedCluster, publishingInterval } from "./cluster.ts";
 import { tidied } from "./tidied.ts";
 
 /** All infos whose keys differ only in the number at their end. */
@@ -20,13 +20,7 @@ export interface KeyKind {
 
 /** In the order of their patterns. */
 export function keyKinds(cluster: ObservedCluster): KeyKind[] {
-  const kinds = new Map<string, ObservedInfo[]>();
-  for (const info of cluster.infos) {
-    const pattern = info.key.replace(/:\d+$/, ":*");
-    const members = kinds.get(pattern) ?? [];
-    members.push(info);
-    kinds.set(pattern, members);
-  }
+  const kinds = Map.groupBy(cluster.infos, ({ key }) => key.replace(/:\d+$/, ":*"));
   return [...kinds].map(([pattern, members]) => ({
     pattern,
     count: members.length,

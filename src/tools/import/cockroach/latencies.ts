@@ -20,7 +20,7 @@ export function siteLines(
   const measured = new Map<string, number[]>();
   for (const { from, to, duration } of roundTrips) {
     const pair = pairOf(siteOf.get(from) ?? 0, siteOf.get(to) ?? 0);
-    measured.set(pair, [...(measured.get(pair) ?? []), duration / millisecond]);
+    measured.getOrInsert(pair, []).push(duration / millisecond);
   }
   const notes = assumptions.map(comment);
   if (names.length === 1) {

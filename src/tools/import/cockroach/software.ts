@@ -30,8 +30,7 @@ export function softwareOf(cluster: ObservedCluster): ClusterSoftware {
     if (release === null) return null;
     const patched = patchedIn(buildOf(node));
     const key = JSON.stringify([release, patched]);
-    const known = alike.get(key) ?? { build: { release, tag: node.buildTag, ...patched }, count: 0 };
-    alike.set(key, known);
+    const known = alike.getOrInsert(key, { build: { release, tag: node.buildTag, ...patched }, count: 0 });
     known.count++;
     return known.build;
   });

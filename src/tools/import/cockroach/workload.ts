@@ -59,9 +59,7 @@ function customItems(infos: readonly ObservedInfo[], context: WorkloadContext): 
     const suffix = `:${info.nodeId}`;
     const isOwn = info.key.endsWith(suffix) && context.idOf.has(info.nodeId);
     const key = isOwn ? `${info.key.slice(0, -suffix.length)}:{node}` : info.key;
-    const family = families.get(key) ?? { key, infos: [] };
-    family.infos.push(info);
-    families.set(key, family);
+    families.getOrInsert(key, { key, infos: [] }).infos.push(info);
   }
   return [...lines, ...[...families.values()].flatMap((family) => customItem(family, context))];
 }

@@ -37,9 +37,7 @@ export function childrenOf(entries: readonly ConfigEntry[], prefix: readonly str
   const children = new Map<string, ConfigEntry[]>();
   for (const entry of under(entries, prefix)) {
     const [key, ...path] = entry.path;
-    if (key === undefined) continue;
-    if (!children.has(key)) children.set(key, []);
-    children.get(key)?.push({ ...entry, path });
+    if (key !== undefined) children.getOrInsert(key, []).push({ ...entry, path });
   }
   return children;
 }

@@ -24,7 +24,7 @@ export class Findings {
   /** The first reason stands. */
   skip({ file, line, name }: ConfigurationPlace, reason: string): void {
     const key = formatPlace({ file, line, name });
-    if (!this.#unused.has(key)) this.#unused.set(key, { file, line, name, reason });
+    this.#unused.getOrInsert(key, { file, line, name, reason });
   }
 
   has(place: ConfigurationPlace): boolean {

@@ -73,7 +73,7 @@ export function productsIn(entries: readonly ConfigEntry[]): Map<ProductName | "
       imageOf(entry) ??
       productNamed(chartNameOf(entry) ?? "") ??
       (isOfConsul(entry) ? "consul" : undefined);
-    if (product !== undefined && !found.has(product)) found.set(product, entry);
+    if (product !== undefined) found.getOrInsert(product, entry);
   }
   if (found.size > Number(found.has("consul"))) return found;
   const first = (pattern: RegExp) => entries.find(({ name }) => pattern.test(name));

@@ -45,11 +45,9 @@ export function isWorkload(document: ConfigurationDocument): boolean {
 }
 
 export function workloadsIn(documents: readonly ConfigurationDocument[]): DeployedWorkload[] {
-  const byName = new Map<string, ConfigurationDocument[]>();
-  for (const [index, document] of documents.filter(isWorkload).entries()) {
-    const key = [kindOf(document), namespaceOf(document), objectName(document) || index].join();
-    byName.set(key, [...(byName.get(key) ?? []), document]);
-  }
+  const byName = Map.groupBy(documents.filter(isWorkload), (document, index) =>
+    [kindOf(document), namespaceOf(document), objectName(document) || index].join(),
+  );
   const others = documents.filter((document) => !isWorkload(document));
   const all = [...byName.values()].flatMap((objects) => workloadOf(objects, others) ?? []);
   // A dump may have both the pods and their controllers.
