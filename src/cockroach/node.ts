@@ -284,7 +284,7 @@ export class CockroachNode implements SystemNode, Environment, Scheduling, Obser
 
 /** The keys that fit a pattern in which `*` stands for anything. */
 function keyPattern(keys: string): RegExp {
-  return new RegExp(`^${keys.replace(/[\\^$.+?()[\]{}|]/g, "\\$&").replaceAll("*", ".*")}$`, "s");
+  return new RegExp(`^${keys.split("*").map(RegExp.escape).join(".*")}$`, "s");
 }
 
 /**

@@ -1,4 +1,3 @@
-import protobuf from "protobufjs/light.js";
 import type { Gossip } from "./gossip.ts";
 import type { Info, InfoRecord } from "./info.ts";
 import type { Metrics } from "./peers/metrics.ts";
@@ -51,7 +50,7 @@ export function infoStatus(
 function recordJson({ value, originStamp, ttlStamp }: InfoRecord, rawBytes: Uint8Array): object {
   return {
     value: {
-      rawBytes: protobuf.util.base64.encode(rawBytes, 0, rawBytes.length),
+      rawBytes: rawBytes.toBase64(),
       timestamp: { wallTime: int64(value.time), logical: 0 },
     },
     origStamp: int64(originStamp),

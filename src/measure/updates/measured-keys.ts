@@ -110,13 +110,12 @@ function kindOfPattern(pattern: string): KeyKind {
 
 /** The kind of a template's keys. Its test is stricter than its pattern: `{site}:{node}` must not match `node:1`. */
 export function kindOfTemplate(template: string, { network, cluster }: Scenario): KeyKind {
-  const escaped = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
-  const anyOf = (names: readonly string[]) => `(?:${[...new Set(names)].map(escaped).join("|")})`;
+  const anyOf = (names: readonly string[]) => `(?:${[...new Set(names)].map(RegExp.escape).join("|")})`;
   const parts = template.split(/(\{\w+\})/).map((part) => {
     if (part === "{site}" || part === "{region}") return anyOf(regionNames(network));
     if (part === "{zone}") return anyOf(network.sites);
     if (part === "{group}") return anyOf(cluster.nodes.map(({ group }) => group));
-    return part.startsWith("{") ? "\\d+" : escaped(part);
+    return part.startsWith("{") ? "\\d+" : RegExp.escape(part);
   });
   const expression = new RegExp(`^${parts.join("")}$`);
   return { pattern: patternOfTemplate(template), fits: (key) => expression.test(key) };

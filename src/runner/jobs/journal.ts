@@ -2,7 +2,7 @@ import { closeSync, readSync } from "node:fs";
 import { type FileHandle, mkdir, open } from "node:fs/promises";
 import { dirname } from "node:path";
 import { setImmediate } from "node:timers/promises";
-import crc32 from "crc-32";
+import { crc32 } from "node:zlib";
 import { assertDefined } from "../../kernel/assert.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import { fileError } from "../../node/files/file-error.ts";
@@ -296,5 +296,5 @@ function entryOf<Entry extends Keyed>(line: string, format: JournalFormat<Entry>
 const checksumLength = 8;
 
 function checksum(text: string): string {
-  return (crc32.str(text) >>> 0).toString(16).padStart(checksumLength, "0");
+  return crc32(text).toString(16).padStart(checksumLength, "0");
 }

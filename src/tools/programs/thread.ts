@@ -1,7 +1,7 @@
 // The inside of a program's thread. Its patches are permanent, so it serves one run and is then terminated.
 
 import { parentPort, receiveMessageOnPort, workerData } from "node:worker_threads";
-import crc from "crc-32";
+import { crc32 } from "node:zlib";
 import type { Resumable } from "../../kernel/resumable.ts";
 import { provideProgramRuntime } from "../../runner/code/user-code.ts";
 import { SteppedRun } from "../../runner/stepping/stepped-run.ts";
@@ -37,7 +37,7 @@ function* serveAndBlock(serve: () => Resumable | undefined): Resumable {
 async function taskServer({ task, expected }: Extract<ProgramOrder, { task: unknown }>): Promise<() => Resumable> {
   const checksums: number[] = [];
   const compare = (to: number, data: Uint8Array) => {
-    const index = checksums.push(crc.buf(data, to)) - 1;
+    const index = checksums.push(crc32(data, to)) - 1;
     if (expected === undefined || expected[index] === checksums[index]) return;
     throw deepError(
       `the bytes sent${to === 0 ? "" : ` to node ${to}`} differ between two runs: something does not follow the seed, such as OpenSSL's or SQLite's randomness, or a reading of the real machine`,

@@ -52,16 +52,8 @@ export function bytesIn(value: unknown, name: string): Uint8Array | null {
   const found = field(value, name);
   if (found === undefined) return new Uint8Array();
   if (typeof found !== "string" || !/^[A-Za-z0-9+/_-]*={0,2}$/.test(found)) return null;
-  return decodeBase64(found);
-}
-
-/** `atob` gives one character a byte. */
-function decodeBase64(text: string): Uint8Array | null {
   try {
-    const binary = atob(text.replaceAll("-", "+").replaceAll("_", "/"));
-    const bytes = new Uint8Array(binary.length);
-    for (let at = 0; at < bytes.length; at++) bytes[at] = binary.charCodeAt(at);
-    return bytes;
+    return Uint8Array.fromBase64(found.replaceAll("-", "+").replaceAll("_", "/"));
   } catch {
     return null;
   }

@@ -34,6 +34,5 @@ export function decodeRange(value: Uint8Array): { readonly replicas: readonly { 
 
 /** The value of `cluster-id` and of the sentinel, 16 bytes, as it is written. */
 export function uuidOf(value: Uint8Array): string {
-  const digits = Array.from(value, (byte) => byte.toString(16).padStart(2, "0")).join("");
-  return digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, "$1-$2-$3-$4-$5");
+  return value.toHex().replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, "$1-$2-$3-$4-$5");
 }

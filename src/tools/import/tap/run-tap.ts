@@ -243,7 +243,7 @@ function lineOf({ key, value, originStamp, ttlStamp, nodeId, peerId, hops }: Inf
     hops,
     origStamp: String(nanosecondsSince1970(originStamp)),
     ttlStamp: String(nanosecondsSince1970(ttlStamp)),
-    rawBytes: Buffer.from(value.bytes).toString("base64"),
+    rawBytes: value.bytes.toBase64(),
     arrivalStamp: String(arrival),
   };
 }
