@@ -1,4 +1,6 @@
 import { availableParallelism } from "node:os";
+import { type InspectColor, styleText } from "node:util";
+import { assertDefined } from "../kernel/assert.ts";
 import { textWidth } from "../report/text-layout.ts";
 import { processorTime } from "../runner/cost/processor-time.ts";
 import { peakMemory } from "../runner/memory/peak-memory.ts";
@@ -58,11 +60,11 @@ function onSignal(signal: "SIGINT" | "SIGTERM", code: number, controller: AbortC
   });
 }
 
-/** Verdicts at the beginning of results, with the ANSI code of their colour. */
-const colours: readonly (readonly [string, string])[] = [
-  ["VIOLATED|FAILED|INCOMPLETE|✗|cause(?= {2})", "31"],
-  ["CHANGED|INTERRUPTED|remark|(?:refused|fault)(?= {2})", "33"],
-  ["ok|✓", "32"],
+/** Verdicts at the beginning of results, with their colours. */
+const colours: readonly (readonly [string, InspectColor])[] = [
+  ["VIOLATED|FAILED|INCOMPLETE|✗|cause(?= {2})", "red"],
+  ["CHANGED|INTERRUPTED|remark|(?:refused|fault)(?= {2})", "yellow"],
+  ["ok|✓", "green"],
 ];
 
 const begins = new RegExp(`^( *)(?:${colours.map(([words]) => `(${words})`).join("|")})(?=[ :])`, "gm");
@@ -70,7 +72,7 @@ const begins = new RegExp(`^( *)(?:${colours.map(([words]) => `(${words})`).join
 /** Colours the verdicts at the start of lines, for a terminal. */
 export function coloured(text: string): string {
   return text.replace(begins, (whole, indent: string, ...groups: (string | undefined)[]) => {
-    const code = colours[groups.findIndex((word) => word !== undefined)]?.[1];
-    return `${indent}\x1b[${code}m${whole.slice(indent.length)}\x1b[0m`;
+    const [, colour] = assertDefined(colours[groups.findIndex((word) => word !== undefined)]);
+    return indent + styleText(colour, whole.slice(indent.length), { validateStream: false });
   });
 }

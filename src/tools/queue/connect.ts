@@ -128,17 +128,13 @@ export async function untilReady(
   connection: QueueConnection,
   address: QueueAddress,
 ): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  const tooLate = new Promise<never>((_, reject) => {
-    timer = setTimeout(reject, firstAnswer);
-  });
+  const tooLate = Promise.withResolvers<never>();
+  using _timer = setTimeout(tooLate.reject, firstAnswer);
   try {
-    await Promise.race([user.waitUntilReady(), tooLate]);
+    await Promise.race([user.waitUntilReady(), tooLate.promise]);
   } catch (error) {
     connection.close();
     throw unreachable(address, error);
-  } finally {
-    clearTimeout(timer);
   }
 }
 

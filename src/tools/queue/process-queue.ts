@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { hostname } from "node:os";
+import { aborted } from "node:util";
 import type { Job, Worker } from "bullmq";
 import type { Redis } from "ioredis";
 import { formatDuration } from "../../kernel/units.ts";
@@ -95,7 +96,7 @@ export async function processQueue(options: WorkerOptions, simulator: Simulator,
   const signs = announce(connection, tally);
   rest.begin();
   try {
-    await Promise.race([worker.run(), rest.ended, aborted(interrupted)]);
+    await Promise.race([worker.run(), rest.ended, aborted(interrupted, worker)]);
   } finally {
     rest.over();
     if (interrupted.aborted) {
@@ -157,10 +158,7 @@ function failure(error: unknown): RunOutcome {
 function idleTimer(milliseconds: number | null) {
   let underWay = 0;
   let timer: NodeJS.Timeout | undefined;
-  let end = (): void => {};
-  const ended = new Promise<void>((resolve) => {
-    end = resolve;
-  });
+  const { promise: ended, resolve: end } = Promise.withResolvers<void>();
   return {
     ended,
     begin() {
@@ -172,11 +170,6 @@ function idleTimer(milliseconds: number | null) {
       clearTimeout(timer);
     },
   };
-}
-
-function aborted(signal: AbortSignal): Promise<void> {
-  if (signal.aborted) return Promise.resolve();
-  return new Promise((resolve) => signal.addEventListener("abort", () => resolve(), { once: true }));
 }
 
 /**
@@ -217,12 +210,9 @@ const leaveTimeoutMs = 5000;
 
 /** Ends the connections, also when the server is lost or does not answer. */
 async function leave(worker: Worker, connection: QueueConnection): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  const tooLate = new Promise<void>((resolve) => {
-    timer = setTimeout(resolve, leaveTimeoutMs);
-  });
-  await Promise.race([worker.close(!connection.isThere()), tooLate]);
-  clearTimeout(timer);
+  const tooLate = Promise.withResolvers<void>();
+  using _timer = setTimeout(tooLate.resolve, leaveTimeoutMs);
+  await Promise.race([worker.close(!connection.isThere()), tooLate.promise]);
   connection.close();
 }
 

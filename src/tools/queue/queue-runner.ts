@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { UserError } from "../../kernel/user-error.ts";
 import { engineVersion } from "../../runner/jobs/engine-version.ts";
 import type { SweepJob, SweepRunner } from "../../runner/jobs/sweep-runner.ts";
@@ -83,13 +84,13 @@ export async function queueRunner(
   const checkAll = async (): Promise<void> => {
     checking = true;
     // Runs that are requested together are checked together.
-    await new Promise((resolve) => setImmediate(resolve));
+    await nextTurn();
     while (waiting.size > 0 && !closed) {
       const startedAt = performance.now();
       await Promise.all([...waiting].map(tryToCheck));
       // Spend at most a fifth of the time on checks, so as not to overload a busy server.
       const pause = Math.min(Math.max(minPause, 4 * (performance.now() - startedAt)), maxPause);
-      await new Promise((resolve) => setTimeout(resolve, pause));
+      await sleep(pause);
     }
     checking = false;
   };

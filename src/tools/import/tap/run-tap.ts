@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { aborted } from "node:util";
 import type { Info } from "../../../gossip/info.ts";
 import { nanosecondsSince1970 } from "../../../gossip/stamp.ts";
 import type { Duration } from "../../../kernel/time.ts";
@@ -48,14 +49,16 @@ export async function runTap(request: TapRequest, io: Io): Promise<number> {
   const recorder = new TapRecorder(json ? io.out : null);
   const pauses = new WatchedPauses();
   let problem: string | null = null;
-  const end = new ListeningEnd(duration, io.interrupted);
+  // Listening ends after the given time, at an interruption, or when printing fails.
+  const end = Promise.withResolvers<void>();
+  using _timer = setTimeout(end.resolve, duration / 1e6);
   const tap = new Tap(address, {
     identity,
     heard(infos, isFirst) {
       try {
         recorder.add(infos, isFirst);
       } catch (error) {
-        end.fail(error);
+        end.reject(error);
       }
     },
     state(now) {
@@ -64,7 +67,7 @@ export async function runTap(request: TapRequest, io: Io): Promise<number> {
       io.err(now === null ? `${listens}\n` : `waiting for ${address}: ${now}\n`);
     },
   });
-  await end.reached.finally(() => tap.close());
+  await Promise.race([end.promise, aborted(io.interrupted, tap)]).finally(() => tap.close());
   pauses.stop();
   if (recorder.count === 0) throw new UserError(`${address}: heard nothing (${problem ?? "the node has no infos"})`);
 
@@ -73,28 +76,6 @@ export async function runTap(request: TapRequest, io: Io): Promise<number> {
   if (pauses.warning !== "") io.err(`${pauses.warning}\n`);
   if (out !== null) writeTapped({ out, address, cluster, trace: recorder.trace, warning: pauses.warning }, io);
   return exitCode.ok;
-}
-
-/** Resolves when to stop listening: after the given time, at an interruption, or when printing fails. */
-class ListeningEnd {
-  readonly reached: Promise<void>;
-  fail: (error: unknown) => void = () => {};
-
-  constructor(duration: Duration, interrupted: AbortSignal) {
-    this.reached = new Promise<void>((resolve, reject) => {
-      const timer = setTimeout(resolve, duration / 1e6);
-      const end = () => {
-        clearTimeout(timer);
-        resolve();
-      };
-      if (interrupted.aborted) end();
-      else interrupted.addEventListener("abort", end, { once: true });
-      this.fail = (error) => {
-        clearTimeout(timer);
-        reject(error);
-      };
-    });
-  }
 }
 
 /**
