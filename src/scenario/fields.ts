@@ -429,7 +429,7 @@ export function synonymsOf(key: string): readonly string[] {
 }
 
 /** Those that a mapping has. Only in the cluster and its groups is `nodes` a count: elsewhere, `nodes: 3` is node 3. */
-export function synonymsAmong(key: string, known: readonly string[]): string[] {
+function synonymsAmong(key: string, known: readonly string[]): string[] {
   return synonymsOf(key).filter((name) => known.includes(name) && (name !== "nodes" || known.includes("locality")));
 }
 

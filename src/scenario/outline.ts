@@ -73,13 +73,13 @@ export function sectionsWith(field: string): string[] {
 
 /** Whether it is the path of a file, or may be. */
 export function isPath({ kind }: Outline): boolean {
-  if (kind.type === "forms") return [...kind.forms.values()].some(isPath);
+  if (kind.type === "forms") return kind.forms.values().some(isPath);
   return kind.type === "value" && kind.notation?.name === "path";
 }
 
 /** Whether it is a whole number, or may be. */
 export function isWhole({ kind }: Outline): boolean {
-  if (kind.type === "forms") return [...kind.forms.values()].some(isWhole);
+  if (kind.type === "forms") return kind.forms.values().some(isWhole);
   return kind.type === "value" && kind.schema.type === "integer";
 }
 

@@ -39,12 +39,12 @@ export class JoinList {
 
   /** Whether the first lookup of a name is still under way. */
   get isResolving(): boolean {
-    return [...this.#lookups.values()].some(({ isUnknown, failure }) => isUnknown && failure === null);
+    return this.#lookups.values().some(({ isUnknown, failure }) => isUnknown && failure === null);
   }
 
   /** The name that an address stands for, which is what a certificate has. */
   nameOf(address: string): string | undefined {
-    return [...this.#lookups.keys()].find((name) => this.#addressesOf(name).map(formatAddress).includes(address))?.host;
+    return this.#lookups.keys().find((name) => this.#addressesOf(name).map(formatAddress).includes(address))?.host;
   }
 
   stop(): void {

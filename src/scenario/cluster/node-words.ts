@@ -83,7 +83,7 @@ function setsBy(places: readonly NodeSite[], nameOf: (place: NodeSite) => string
 /** Ascending ids in short: "1–15, 18". Beyond `most` ranges the rest is counted. */
 export function formatIds(ids: readonly number[], most = 8): string {
   const ranges: { from: number; to: number }[] = [];
-  for (const id of [...ids].sort((a, b) => a - b)) {
+  for (const id of ids.toSorted((a, b) => a - b)) {
     const last = ranges.at(-1);
     if (last !== undefined && id === last.to + 1) last.to = id;
     else ranges.push({ from: id, to: id });

@@ -29,7 +29,7 @@ export function withDescriptors(scenario: Scenario, descriptors: boolean): Scena
 }
 
 /** The time of the first update or fault. */
-export function firstAction({ workload, faults }: Scenario): Time {
+function firstAction({ workload, faults }: Scenario): Time {
   const updates = workload.map((item) =>
     "infos" in item ? item.at : "replay" in item ? (item.replay[0]?.at ?? 0) : 0,
   );

@@ -51,7 +51,7 @@ export function endOfDescriptors(scenario: Scenario): Time {
 }
 
 /** Whether branches wait long for their turn at a hub, although each turn is short. A star's leaves are all alike. */
-export function isWideTree(scenario: Scenario): boolean {
+function isWideTree(scenario: Scenario): boolean {
   const { overlay, nodes } = scenario.cluster;
   if (overlay === undefined || overlay.connections.length >= nodes.length) return false;
   const { message, latency, batches, degree } = exchangeIn(scenario, overlay);

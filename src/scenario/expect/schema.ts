@@ -141,7 +141,7 @@ export function expectedMetric(name: string): Metric | undefined {
 }
 
 /** The limit that a bare value most likely stands for. The opposite one would pass however bad the result is. */
-export function usualLimit({ worse }: Metric): "min" | "max" {
+function usualLimit({ worse }: Metric): "min" | "max" {
   return worse === "higher" ? "max" : "min";
 }
 

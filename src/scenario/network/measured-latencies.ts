@@ -95,7 +95,7 @@ function valueIn(table: HeadedTable<Column>, row: TableRow, column: Column, unit
  * most a thousand steps of it.
  */
 function quantilesOf(values: readonly number[]): Quantile[] {
-  const sorted = [...values].sort((a, b) => a - b);
+  const sorted = values.toSorted((a, b) => a - b);
   const steps = Math.min(maxSteps, Math.max(1, sorted.length - 1));
   return Array.from({ length: steps + 1 }, (_, step) => {
     const share = step / steps;

@@ -305,7 +305,7 @@ function pointsOf(axes: readonly DrawnAxis[], { add, sample }: SweepContext): Po
 function pointAt(index: number, axes: readonly Axis[]): PointLevels {
   const levels: number[] = [];
   let rest = index;
-  for (const { levels: of } of [...axes].reverse()) {
+  for (const { levels: of } of axes.toReversed()) {
     levels.unshift(rest % of.length);
     rest = Math.floor(rest / of.length);
   }

@@ -69,7 +69,7 @@ export class NamedGraph {
   /** For a matrix: one of only zeros and ones has no weights. */
   withoutUnitWeights(): this {
     const isOne = (text = "1") => /^true$/i.test(text) || Number(text) === 1;
-    if ([...this.attributes.values()].every(({ values }) => [...values.values()].every(isOne))) this.attributes.clear();
+    if (this.attributes.values().every(({ values }) => values.values().every(isOne))) this.attributes.clear();
     return this;
   }
 

@@ -98,7 +98,7 @@ function latencyColumn({ source, settings }: OverlayFile, weights: readonly stri
 /** Whether the file says more than weights can: coordinates in their place, or speeds and losses beside a delay. */
 function isNetworkMap({ nodes, edges }: WrittenGraph, column: string | undefined): boolean {
   const has = (form: RegExp) =>
-    [...nodes, ...edges].some(({ attributes }) => [...attributes.keys()].some((name) => form.test(name)));
+    [...nodes, ...edges].some(({ attributes }) => attributes.keys().some((name) => form.test(name)));
   if (column === undefined || column === "label" || isDistance(column)) return has(/^lat(?:itude)?$/i);
   return /^(?:latency|delay|rtt)(?:_?\w?s)?$/i.test(column) && has(/loss|bandwidth|capacity|^bw|speed|unit/i);
 }

@@ -137,7 +137,7 @@ function reasonsOf(path: readonly Arrival[], delay: number, label: NodeLabel): s
 /** Where to look further if two nodes were connected late. */
 function connectionRow(path: readonly Arrival[], delay: number): [string, string][] {
   const unconnected = ({ delays }: Arrival) => delays.unconnected ?? 0;
-  const [hop] = [...path].sort((a, b) => unconnected(b) - unconnected(a));
+  const [hop] = path.toSorted((a, b) => unconnected(b) - unconnected(a));
   if (hop === undefined || unconnected(hop) * 10 < delay) return [];
   return [["see also", `--connection ${hop.from},${hop.node}: why they were not connected before`]];
 }

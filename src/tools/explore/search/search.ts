@@ -74,7 +74,7 @@ export class Search {
   #parent(by: "badness" | "news"): Known | null {
     // Situations that were seen before do not prolong the search.
     const known = by === "news" ? this.#known.filter(({ news }) => news > 0).slice(-elite) : this.#known;
-    const best = [...known].sort((a, b) => (a[by] === b[by] ? 0 : b[by] - a[by])).slice(0, elite);
+    const best = known.toSorted((a, b) => (a[by] === b[by] ? 0 : b[by] - a[by])).slice(0, elite);
     // The first is the likeliest.
     return best[Math.floor(this.#random.uniform() * this.#random.uniform() * best.length)] ?? null;
   }

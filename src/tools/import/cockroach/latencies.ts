@@ -75,7 +75,7 @@ function pairOf(a: number, b: number): string {
 }
 
 function medianOf(values: readonly number[]): number | null {
-  return [...values].sort((a, b) => a - b)[values.length >> 1] ?? null;
+  return values.toSorted((a, b) => a - b)[values.length >> 1] ?? null;
 }
 
 function rounded(milliseconds: number): number {

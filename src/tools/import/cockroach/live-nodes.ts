@@ -16,7 +16,7 @@ export function liveNodes(
   all: readonly ObservedNode[],
   { absent, expirations }: NodeStates,
 ): { readonly nodes: readonly ObservedNode[]; readonly skipped: string[]; readonly assumed: string[] } {
-  const latest = [...expirations.values()].reduce((most, time) => Math.max(most, time), 0);
+  const latest = expirations.values().reduce((most, time) => Math.max(most, time), 0);
   const absenceOf = (id: number) =>
     absent.get(id) ?? ((expirations.get(id) ?? latest) < latest - maxLag ? "not live" : null);
   const isStalled = all.every(({ id }) => absenceOf(id) !== null);

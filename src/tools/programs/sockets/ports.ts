@@ -75,7 +75,7 @@ export class PortTable<Socket> {
     const sockets = this.#bound.get(port) ?? new Map<string, Socket>();
     const overlaps = (other: string) =>
       other.includes(":") === address.includes(":") && (other === address || [other, address].some(isWildcardIp));
-    if (port === 0 || (!isReusable && [...sockets.keys()].some(overlaps))) return errno.EADDRINUSE;
+    if (port === 0 || (!isReusable && sockets.keys().some(overlaps))) return errno.EADDRINUSE;
     this.#bound.set(port, sockets.set(address, socket));
     return { address, port };
   }

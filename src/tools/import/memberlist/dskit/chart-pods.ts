@@ -24,7 +24,7 @@ export function podsOfChart(
   if (values[0] && components.has("all") && ringsOf(product, "all") === undefined)
     refuse(values[0], "the single binary keeps its rings in memory, so this deployment does not gossip");
   // Without any replicas, `--nodes` is the size of the whole cluster.
-  const isOneRing = asked !== null && ![...components.values()].some(replicasOf);
+  const isOneRing = asked !== null && !components.values().some(replicasOf);
   const pods = [...components].flatMap(([name, own]): Pods | [] => {
     const rings = ringsOf(product, name) ?? [];
     if (isOneRing && (own.length === 0 || !ingests({ rings }))) return [];
