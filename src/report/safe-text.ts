@@ -38,44 +38,6 @@ function isNumber(text: string): boolean {
   return text !== "" && Number.isFinite(Number(text));
 }
 
-/** Markdown: inline code, which cannot contain markup or mentions. */
-export function code(text: string): string {
-  const line = visibleLine(text);
-  const fence = "`".repeat(maxFence(line) + 1);
-  const padding = fence.length > 1 ? " " : "";
-  return `${fence}${padding}${line}${padding}${fence}`;
-}
-
-/** Markdown: as a block of code. */
-export function codeBlock(lines: readonly string[], language = ""): string {
-  const text = visibleText(lines.join("\n"));
-  const fence = "`".repeat(Math.max(3, maxFence(text) + 1));
-  return `${fence}${language}\n${text}\n${fence}`;
-}
-
-function maxFence(text: string): number {
-  return [...text.matchAll(/`+/g)].reduce((most, [fence]) => Math.max(most, fence.length), 0);
-}
-
-/** Markdown: text without markup or mentions. Tables escape their bars themselves. */
-export function plain(text: string): string {
-  return visibleLine(text)
-    .replace(/[\\`*_[\]<>#~&]/g, "\\$&")
-    .replaceAll("@", "@\u200B");
-}
-
-/** Markdown: a sentence that may quote users' names. Backticks enclose code, and nothing else is markup. */
-export function prose(text: string): string {
-  return codeSpans(text)
-    .map((part, index) => (index % 2 === 0 ? plain(part) : code(part)))
-    .join("");
-}
-
-/** Text and the code between backticks, in turn. */
-export function codeSpans(text: string): string[] {
-  return text.split(/`([^`]+)`/);
-}
-
 /**
  * What every command's standard output passes through. It disarms control characters and the commands of CI runners:
  * GitHub obeys `::error::` at the start of a line and `##[error]` anywhere, Azure `##vso[`. The escapes keep their

@@ -377,7 +377,7 @@ describe("expectations", () => {
     expect(out.match(/✗|✓ [\w.]+/g).sort()).toEqual(["✓ hops.max", "✗", "✗"]);
     expect(err).toMatch(/^engine: .*\n$/);
     expect(readFileSync(join(folder, "reports", "tiny", "summary.md"), "utf8")).toContain(
-      "| **VIOLATED** | payload bytes sent",
+      "**2 of 3 expectations violated**\n\n- payload bytes sent: ",
     );
   });
 

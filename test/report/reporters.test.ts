@@ -1,13 +1,14 @@
 import { XMLParser, XMLValidator } from "fast-xml-parser";
 import { describe, expect, test } from "vitest";
+import { htmlOf } from "../../src/report/blocks/blocks.ts";
 import { outcomeOf, type Recording } from "../../src/report/check/checked.ts";
 import { checkedGithub } from "../../src/report/check/github.ts";
 import { headline } from "../../src/report/check/headline.ts";
 import { checkedJson } from "../../src/report/check/json.ts";
 import { checkedJunit } from "../../src/report/check/junit.ts";
 import { checkedMarkdown } from "../../src/report/check/markdown.ts";
+import { checkPage } from "../../src/report/check/page.ts";
 import { checkedText } from "../../src/report/check/text.ts";
-import { checkPage } from "../../src/report/html/check-page.ts";
 import { grownChecks, hugeCheck, lighterCheck, madeChecks } from "./made-checks.ts";
 
 const made = Object.values(madeChecks).map((make) => make());
@@ -111,7 +112,7 @@ describe("the overview", () => {
 
 describe("a run that is cheaper because it delivered less", () => {
   const all = [madeChecks.split!()];
-  const page = () => checkPage(all, "none").body.text.replaceAll("\u00A0", " ");
+  const page = () => htmlOf(checkPage(all, "none").body).text.replaceAll("\u00A0", " ");
 
   test.each([
     ["text", () => checkedText(all, "none")],
@@ -127,7 +128,9 @@ describe("a run that is cheaper because it delivered less", () => {
 
   test("has its censored times shown as lower bounds", () => {
     expect(checkedText(all, "none")).toMatch(/median update +310 ms +> 25 s +> \+7,?9\d\d % +worse\n/);
-    expect(checkedMarkdown(all, "none")).toMatch(/`dissemination\.t99\.max` +\| +400 ms \| +> 55 s \| +> \+54\.6 s /);
+    expect(checkedMarkdown(all, "none")).toMatch(
+      /`dissemination\.t99\.max` +\| +400 ms \| +\\> 55 s \| +\\> \+54\.6 s /,
+    );
   });
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { code, csvCell, inertOutput, plain, prose, visibleLine, visibleText } from "../../src/report/safe-text.ts";
+import { csvCell, inertOutput, visibleLine, visibleText } from "../../src/report/safe-text.ts";
 
 describe("untrusted text", () => {
   test.each([
@@ -32,15 +32,6 @@ describe("untrusted text", () => {
       "",
     ]);
   });
-
-  test("is neither markup nor a mention in Markdown", () => {
-    expect(plain("<b>*@team*</b>")).toBe("\\<b\\>\\*@\u200Bteam\\*\\</b\\>");
-    expect(code("a`b\x1b")).toBe("`` a`b\\u001b ``");
-  });
-});
-
-test("in a Markdown sentence only backticks are markup", () => {
-  expect(prose("<b>_a_ `x: <y>` `\n# b")).toBe("\\<b\\>\\_a\\_ `x: <y>` \\` \\# b");
 });
 
 test("standard output has no commands for a CI runner, and JSON keeps its meaning", () => {

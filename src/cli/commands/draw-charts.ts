@@ -27,25 +27,20 @@ export async function prepareCharts(): Promise<void> {
 
 type Files = Map<string, string | Uint8Array | Iterable<string | Uint8Array>>;
 
-export interface DrawnCharts extends Required<PageFigures> {
-  /** The names and titles of the PNG files. */
-  readonly charts: readonly { readonly file: string; readonly title: string }[];
-}
-
 /** Applies the settings, and puts the chosen figures and their CSV into `files`. */
 export async function drawCharts(
   makePictures: () => Promise<readonly Picture[]>,
   files: Files,
   options: DrawingOptions & { readonly html?: boolean },
-): Promise<DrawnCharts> {
+): Promise<Required<PageFigures>> {
   const hasFiles = options.charts.length > 0;
-  if (!hasFiles && !options.html) return { charts: [], pictures: [], figures: [] };
+  if (!hasFiles && !options.html) return { pictures: [], figures: [] };
   const problems = new Set<string>();
   const styled = withSettings(await makePictures(), options.chartSettings, (problem) => problems.add(problem));
   for (const problem of problems) options.warn(visibleLine(problem));
   if (hasFiles) for (const { name, text } of styled.files.flatMap(figureTables)) files.set(name, text());
   const drawn = hasFiles ? await render(styled.files, files, options) : [];
-  return { charts: drawn, pictures: drawn, figures: styled.page };
+  return { pictures: drawn, figures: styled.page };
 }
 
 /** Reading a recording takes time, so its figures join the others only if `charts` names one that these lack. */

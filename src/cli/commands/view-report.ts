@@ -5,7 +5,7 @@ import { readTextFile, sizeLimit } from "../../node/files/read-file.ts";
 import type { Picture } from "../../report/charts/picture.ts";
 import { type PageFigures, withFiguresBlock } from "../../report/html/figures-block.ts";
 import { renderPage } from "../../report/html/page.ts";
-import { runPage } from "../../report/html/run-page.ts";
+import { runPage } from "../../report/run/summary/page.ts";
 import { readSource } from "../../runner/files/load-scenario.ts";
 import { pageTemplate } from "../../runner/files/page-template.ts";
 import { presentStored, readReport } from "../../runner/files/read-report.ts";
@@ -110,9 +110,9 @@ const otherReports = [
 /** The command that repeats the run, which is in summary.md but not in report.json. */
 function summaryParts(folder: string) {
   const summary = optionalText(join(folder, "summary.md"));
-  const pictures = [...summary.matchAll(/^!\[(.*)\]\((.*)\)$/gm)].flatMap(([, title = "", name = ""]) => {
-    const png = readPicture(folder, name);
-    return png === null ? [] : [{ title, png }];
+  const pictures = [...summary.matchAll(/^!\[(.*)\]\((.*)\)$/gm)].flatMap(([, title = "", file = ""]) => {
+    const png = readPicture(folder, file);
+    return png === null ? [] : [{ file, title: title.replace(/\\(.)/g, "$1"), png }];
   });
   return { pictures, command: /## Reproduce\n\n```sh\n(.*)\n```/.exec(summary)?.[1] ?? null };
 }

@@ -3,9 +3,8 @@ import type { Time } from "../../kernel/time.ts";
 import { formatCount } from "../../kernel/units.ts";
 import { prefixEntry } from "../../scenario/metrics/by-key.ts";
 import { andMore, countOf, shortList } from "../format.ts";
-import { code } from "../safe-text.ts";
 import { rowLabel } from "../scorecard/rows.ts";
-import { alignedTable, markdownTable } from "../text-table.ts";
+import { alignedTable } from "../text-table.ts";
 import { type Attribution, attribute } from "./attribution.ts";
 import { exactMetric, formatDifference, relativeOf } from "./change-words.ts";
 import { bySize, type Change, type Comparison, isNoticeable, isUnclear } from "./comparison.ts";
@@ -145,13 +144,4 @@ export function formatDivergence({ after, by }: { after: number; by: number }, e
   return by === after + 1
     ? `${same}event ${formatCount(by)} is the first that differs`
     : `${same}the first that differs is one of ${formatCount(after + 1)} to ${formatCount(by)}`;
-}
-
-/** A folded table of the metrics that differ, with no more than `most` rows; no block if it would be empty. */
-export function foldedChanges(changes: readonly Change[], most = changes.length): string[] {
-  const rows = changes.slice(0, most).map((change) => [code(change.metric.name), ...changeCells(change)]);
-  if (rows.length === 0) return [];
-  const table = markdownTable("lrrrrl", ["metric", "before", "after", "difference", "%", ""], rows);
-  const more = changes.length > most ? `\n\nAnd ${countOf(changes.length - most, "more metric")}.` : "";
-  return [`<details><summary>All metrics that differ</summary>\n\n${table}${more}\n\n</details>`];
 }

@@ -1,6 +1,6 @@
 import { visibleText } from "../safe-text.ts";
 
-/** Text that is already HTML. Only created by `html` and `unescaped`. */
+/** Text that is already HTML. Made by `html`, which escapes what it inserts. */
 export class Markup {
   readonly text: string;
 

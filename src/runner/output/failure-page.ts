@@ -1,7 +1,7 @@
 import { UserError } from "../../kernel/user-error.ts";
 import { renderPage } from "../../report/html/page.ts";
-import { runPage } from "../../report/html/run-page.ts";
 import { buildReport } from "../../report/run/report.ts";
+import { runPage } from "../../report/run/summary/page.ts";
 import { pageTemplate } from "../files/page-template.ts";
 import type { SimulationJob, Simulator } from "../threads/simulator.ts";
 

@@ -4,6 +4,7 @@ import { deflateSync } from "node:zlib";
 import { openFile } from "../../cli/commands/open-file.ts";
 import { Remarks } from "../../cli/remarks.ts";
 import { UserError } from "../../kernel/user-error.ts";
+import { pageOnly } from "../../report/blocks/blocks.ts";
 import { html } from "../../report/html/markup.ts";
 import { packData, renderPage } from "../../report/html/page.ts";
 import { packageFolder } from "../../report/package-folder.ts";
@@ -58,11 +59,11 @@ export async function writePlayground({ file, overrides, out, open }: Options, i
   const page = renderPage(built("playground.html"), {
     title: "playground",
     kind: "play",
-    body: html`<div id="playground"></div><noscript>The playground needs JavaScript.</noscript>`,
-    data: new Map([
+    body: pageOnly(() => html`<div id="playground"></div><noscript>The playground needs JavaScript.</noscript>`),
+    data: () => [
       ["start", packData(data, {})],
       ["engine", deflateSync(built("engine.js"))],
-    ]),
+    ],
   });
   const path = resolve(io.cwd, shown);
   if (isNamed) writeReportFile(path, shown, page);

@@ -7,7 +7,7 @@ import type { PageChoice } from "../../cli/report-options.ts";
 import { assertDefined } from "../../kernel/assert.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import { countOf } from "../../report/format.ts";
-import { renderPage } from "../../report/html/page.ts";
+import { renderPage, renderSummary } from "../../report/html/page.ts";
 import { writeJson } from "../../report/json.ts";
 import { visibleText } from "../../report/safe-text.ts";
 import { hanging } from "../../report/text-layout.ts";
@@ -32,7 +32,7 @@ import type { TuningPlan } from "./plan/plan.ts";
 import { tuneScenario } from "./plan/tune.ts";
 import { tuningPage } from "./report/page.ts";
 import type { TuningResult } from "./report/result.ts";
-import { tuningMarkdown, tuningTerminal } from "./report/terminal.ts";
+import { tuningTerminal } from "./report/terminal.ts";
 import { formatAim } from "./report/words.ts";
 import type { SearchStage } from "./search/problem.ts";
 
@@ -123,16 +123,14 @@ async function writeTuning(
 ): Promise<void> {
   const { interrupted } = io;
   const text = writeJson(result);
-  const files = new Map<string, string | Uint8Array>([
-    ["tuning.json", text],
-    ["summary.md", tuningMarkdown(result)],
-  ]);
+  const files = new Map<string, string | Uint8Array>([["tuning.json", text]]);
   const warn = (warning: string): void => {
     if (!quiet) io.err(`gossipsim: ${warning}\n`);
   };
   const makePictures = async () => (await import("./report/chart.ts")).tuningPictures(result, scenario.assumed);
-  const figures = await drawCharts(makePictures, files, { charts, html, interrupted, warn });
-  if (html) files.set("report.html", renderPage(pageTemplate(), tuningPage(result, figures)));
+  const page = tuningPage(result, await drawCharts(makePictures, files, { charts, html, interrupted, warn }));
+  files.set("summary.md", renderSummary(page));
+  if (html) files.set("report.html", renderPage(pageTemplate(), page));
   const report = html ? `${folder}/report.html` : folder;
   await writeReportFolder(resolve(io.cwd, folder), folder, files, interrupted);
   if (json) io.out(text);

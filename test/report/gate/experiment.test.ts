@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { htmlOf } from "../../../src/report/blocks/blocks.ts";
 import { compareToBaseline } from "../../../src/report/check/baseline-comparison.ts";
 import { checkScorecard } from "../../../src/report/check/check-scorecard.ts";
 import { failsCheck, stateOf } from "../../../src/report/check/checked.ts";
@@ -8,8 +9,8 @@ import { checkedJson } from "../../../src/report/check/json.ts";
 import { checkedJunit } from "../../../src/report/check/junit.ts";
 import { checkedMarkdown } from "../../../src/report/check/markdown.ts";
 import { formatBandwidth } from "../../../src/report/check/overview.ts";
+import { checkPage } from "../../../src/report/check/page.ts";
 import { checkedText } from "../../../src/report/check/text.ts";
-import { checkPage } from "../../../src/report/html/check-page.ts";
 import { headlineMetrics } from "../../../src/scenario/expect/threshold.ts";
 import { checkedWith, checks, delivered, gateOn, recordOf, seeds } from "./support.ts";
 
@@ -116,7 +117,7 @@ describe("every output", () => {
     checkedJunit(all, recording),
     checkedGithub(all, recording),
     checkedJson(all, recording),
-    JSON.stringify(checkPage(all, recording).body),
+    htmlOf(checkPage(all, recording).body).text,
   ];
   const marks = [/^RECORD AGAIN/m, /check failed/, /<failure/, /^::error/, /"outcome": "changed"/, /is-failed/];
 

@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
+import { htmlOf, markdownOf } from "../../../src/report/blocks/blocks.ts";
+import { scorecardBlocks } from "../../../src/report/blocks/scorecard.ts";
 import { settingsDifferences } from "../../../src/report/compare/settings-difference.ts";
 import { sideBySide } from "../../../src/report/compare/sides.ts";
 import { hasSameConditions, isConditionField, setByPresets } from "../../../src/report/compare/task.ts";
-import { scorecardBlock } from "../../../src/report/html/scorecard-table.ts";
 import { reportedScenario } from "../../../src/report/run/reported-scenario.ts";
-import { scorecardLines, scorecardMarkdown } from "../../../src/report/scorecard/layout.ts";
+import { scorecardLines } from "../../../src/report/scorecard/layout.ts";
 import { lossMark, ratiosOf } from "../../../src/report/scorecard/ratios.ts";
 import { rowsFor } from "../../../src/report/scorecard/rows.ts";
 import { scorecardOf } from "../../../src/report/scorecard/scorecard.ts";
@@ -105,8 +106,8 @@ test("finished and unfinished seeds are not averaged, and a lower bound has no r
 test("every format has the ratios, and no stars", () => {
   const card = cardOf({ a: times(5), b: times(5, { [median]: 2.6e8 }) });
   expect(scorecardLines(card, 100).join("\n")).toMatch(/^[^*]*median update +100 ms +260 ms 2\.6×\n[^*]*$/);
-  expect(scorecardMarkdown(card)[0]).toMatch(/median update +\| +100 ms \| +260 ms \(2\.6×\) \|/);
-  expect(scorecardBlock(card).text).toMatch(/^[^*]*260 ms<span class="ratio"> 2\.6×[^*]*$/);
+  expect(markdownOf(scorecardBlocks(card))).toMatch(/median update +\| +100 ms \| +260 ms \(2\.6×\) \|/);
+  expect(htmlOf(scorecardBlocks(card)).text).toMatch(/^[^*]*260 ms<span class="ratio"> 2\.6×[^*]*$/);
 });
 
 test.each([

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
+import { htmlOf, markdownOf } from "../../../src/report/blocks/blocks.ts";
+import { scorecardBlocks } from "../../../src/report/blocks/scorecard.ts";
 import { sideBySide } from "../../../src/report/compare/sides.ts";
-import { scorecardBlock } from "../../../src/report/html/scorecard-table.ts";
 import { runScorecard } from "../../../src/report/run/summary/run-scorecard.ts";
-import { scorecardLines, scorecardMarkdown, shownRows } from "../../../src/report/scorecard/layout.ts";
+import { scorecardLines, shownRows } from "../../../src/report/scorecard/layout.ts";
 import { metricNameOf } from "../../../src/scenario/metrics/row-labels.ts";
 import { reportOf } from "../../measure/support.ts";
 import fc, { cases } from "../../property.ts";
@@ -130,7 +131,7 @@ test("late deliveries are a detail, under one name for any deadline", () => {
 
 test.each([2, 12])("each format names the groups of %i sides", (count) => {
   const card = cardOf(Object.fromEntries(times(count).map((_, index) => [`side-${index}`, times(1)])));
-  for (const text of [scorecardLines(card, 100), scorecardMarkdown(card), scorecardBlock(card)])
+  for (const text of [scorecardLines(card, 100), markdownOf(scorecardBlocks(card)), htmlOf(scorecardBlocks(card))])
     expect(JSON.stringify(text)).toMatch(/\bdelivery\b.*\btime\b.*\btraffic\b/);
 });
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { second } from "../../../src/kernel/time.ts";
+import { paragraph } from "../../../src/report/blocks/blocks.ts";
 import { html } from "../../../src/report/html/markup.ts";
 import { packData, renderPage } from "../../../src/report/html/page.ts";
 import { addressOfView, viewOfAddress } from "../../../src/report/web/address.ts";
@@ -17,8 +18,8 @@ describe("markup", () => {
   test("a scenario's name cannot contain template placeholders or replacement patterns", () => {
     const template = "<title><!--title--></title>{{kind}}<!--body--><!--data-->";
     const name = "<!--data-->$& {{kind}} $1";
-    const data = new Map([["a", packData({}, {})]]);
-    const page = renderPage(template, { title: name, kind: "run", body: html`${name}`, data });
+    const data = () => [["a", packData({}, {})] as const];
+    const page = renderPage(template, { title: name, kind: "run", body: paragraph(name), data });
     expect(page.match(/<script/g)).toHaveLength(1);
     expect(page).toContain("$&#38; {{kind}} $1");
   });

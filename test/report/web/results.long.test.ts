@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { launchChromium } from "../../../scripts/chromium.mjs";
-import { checkPage } from "../../../src/report/html/check-page.ts";
+import { checkPage } from "../../../src/report/check/page.ts";
 import { renderPage } from "../../../src/report/html/page.ts";
 import { pageTemplate } from "../../../src/runner/files/page-template.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
+import { htmlOf, markdownOf } from "../../../src/report/blocks/blocks.ts";
 import { readStudy } from "../../../src/scenario/sweep/study.ts";
 import { judgePoint, pointDefects } from "../../../src/studies/sweep/plan/judge-point.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepPictures } from "../../../src/studies/sweep/report/charts.ts";
-import { sweepMarkdown } from "../../../src/studies/sweep/report/summary.ts";
 import type { SweepResult } from "../../../src/studies/sweep/report/sweep.ts";
 import { sweepPage } from "../../../src/studies/sweep/report/sweep-page.ts";
 import { sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
@@ -12,7 +12,7 @@ import { bestPointsIn } from "../../report/scorecard/commands.ts";
 import { makeSweep, names } from "./support.ts";
 
 const second = 1e9;
-const options = { charts: [], pictures: [], command: "", commandOf: () => "", pageOf: () => null, setLine: String };
+const options = { pictures: [], command: "", commandOf: () => "", pageOf: () => null, setLine: String };
 
 /** "split" is the fastest and the cheapest, and half of its deliveries were never made. */
 const made = makeSweep(
@@ -54,8 +54,8 @@ describe("a point that delivered less", () => {
 
   test("is marked in every table and chart, with its censored time as a lower bound", () => {
     expect(sweepTerminal(analysis, 120, String)).toMatch(/delivered .* 50 %\n.* > 55 s\n.*no ratios/s);
-    expect(sweepMarkdown(analysis, options)).toMatch(/\\> 55 s \|\n[\s\S]*no ratios/);
-    expect(sweepPage(analysis, options).body.text).toMatch(/&#62; 55.s.*no ratios/s);
+    expect(markdownOf(sweepPage(analysis, options).body)).toMatch(/\\> 55 s \|\n[\s\S]*no ratios/);
+    expect(htmlOf(sweepPage(analysis, options).body).text).toMatch(/&#62; 55.s.*no ratios/s);
     for (const { panels } of sweepPictures(analysis)) {
       const points = panels[0]!.curves.flatMap(({ points }) => points);
       expect(points.flatMap(({ caveat }) => caveat ?? [])).toEqual(["delivered less"]);
@@ -75,7 +75,7 @@ test("no point is recommended where none delivered anything", () => {
     }),
   );
   const analysis = analyseSweep({ ...dead, expect: sweep.expect });
-  for (const text of [sweepTerminal(analysis, 120, String), sweepPage(analysis, options).body.text]) {
+  for (const text of [sweepTerminal(analysis, 120, String), htmlOf(sweepPage(analysis, options).body).text]) {
     expect(text).toMatch(/delivered\b.*\b0.%.*\b0.%.*no ratios/s);
     expect(text).not.toMatch(/best:|is better|protocol\.policy=b/);
   }

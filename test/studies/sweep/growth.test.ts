@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { formatBytes } from "../../../src/kernel/units.ts";
 import { studentT975 } from "../../../src/measure/stats/statistics.ts";
+import { htmlOf } from "../../../src/report/blocks/blocks.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { fitPowerLaw, growths } from "../../../src/studies/sweep/report/growth.ts";
 import { sweepStatistics } from "../../../src/studies/sweep/report/statistics.ts";
@@ -171,7 +172,7 @@ it.each([3, 10])(
     const none = () => "";
     const page = sweepPage(analysis, { pictures: [], command: "", commandOf: none, setLine: none, pageOf: none });
     const tops = [
-      page.body.text.split("<h2")[1],
+      htmlOf(page.body).text.split("<h2")[1],
       ...[60, 100].map((width) => sweepTerminal(analysis, width, none).split("  - ")[0]),
     ];
     for (const text of tops)

@@ -1,17 +1,19 @@
 import { describe, expect, it } from "vitest";
+import { renderSummary } from "../../../src/report/html/page.ts";
 import { writeJson } from "../../../src/report/json.ts";
 import { csvLines } from "../../../src/report/tables/table.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepJson } from "../../../src/studies/sweep/report/json.ts";
 import { runsTable } from "../../../src/studies/sweep/report/runs-table.ts";
-import { sweepMarkdown } from "../../../src/studies/sweep/report/summary.ts";
+import { sweepPage } from "../../../src/studies/sweep/report/sweep-page.ts";
 import { sweepTerminal } from "../../../src/studies/sweep/report/terminal.ts";
 import { madeSweeps } from "./made-sweeps.ts";
 
 const cases = Object.entries(madeSweeps).map(([name, make]) => ({ name, make }));
 const options = {
   setLine: (settings: readonly string[]) => settings.join(" "),
-  charts: [{ file: "bytes.total.png", title: "bytes.total against cluster.nodes" }],
+  pageOf: () => null,
+  pictures: [{ png: new Uint8Array(), file: "bytes.total.png", title: "bytes.total against cluster.nodes" }],
   command: "npx gossipsim sweep scenarios/made-up.yaml",
   commandOf: (point: number, seed: number) =>
     `npx gossipsim run scenarios/made-up.yaml --seed ${seed} --set point=${point}`,
@@ -42,7 +44,7 @@ describe.each(cases)("$name", ({ name, make }) => {
   });
 
   it("is readable as a page", async () => {
-    const text = sweepMarkdown(analyseSweep(make()), options);
+    const text = renderSummary(sweepPage(analyseSweep(make()), options));
     expect(text).not.toMatch(/NaN|undefined|null|Infinity/);
     // The others are the same page with other numbers.
     if (name === "incomplete") await expect(text).toMatchFileSnapshot(`snapshots/summary-${name}.md`);

@@ -2,8 +2,9 @@ import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import { assertDefined } from "../../../kernel/assert.ts";
 import { comparisonPictures } from "../../../report/compare/charts.ts";
-import { type ComparedReports, comparisonJson, comparisonSummary } from "../../../report/compare/comparison-report.ts";
-import { renderPage } from "../../../report/html/page.ts";
+import { type ComparedReports, comparisonJson } from "../../../report/compare/comparison-report.ts";
+import { comparePage } from "../../../report/compare/page.ts";
+import { renderPage, renderSummary } from "../../../report/html/page.ts";
 import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { writeReportFolder } from "../../../runner/files/report-folder.ts";
 import { figuresFile, figuresJson } from "../../../runner/files/stored-figures.ts";
@@ -72,21 +73,18 @@ export async function writeComparison(
     files.set(figuresFile, figuresJson({ settings: chartSettings, pictures }));
     return pictures;
   };
-  const { charts, ...figures } = await drawCharts(makePictures, files, {
+  const figures = await drawCharts(makePictures, files, {
     ...request,
     chartSettings,
     interrupted: io.interrupted,
     warn,
   });
-  const command = commandOf(request, io);
-  files.set("summary.md", comparisonSummary(compared, { charts, command }));
-  if (request.html) {
-    const { comparePage } = await import("../../../report/html/compare-page.ts");
-    files.set("report.html", renderPage(pageTemplate(), comparePage(compared, { recordings, ...figures, command })));
-  }
+  const page = comparePage(compared, { recordings, ...figures, command: commandOf(request, io) });
+  files.set("summary.md", renderSummary(page));
+  if (request.html) files.set("report.html", renderPage(pageTemplate(), page));
   await writeReportFolder(resolve(io.cwd, folder), folder, files, io.interrupted);
   if (request.open) await openFile(resolve(io.cwd, folder, "report.html"), io);
-  const first = { chart: charts[0]?.file, report: request.html ? "report.html" : "summary.md" };
+  const first = { chart: figures.pictures[0]?.file, report: request.html ? "report.html" : "summary.md" };
   return Object.entries(first).flatMap(([label, file]) => (file === undefined ? [] : [[label, `${folder}/${file}`]]));
 }
 

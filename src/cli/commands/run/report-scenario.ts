@@ -1,7 +1,6 @@
 import { resolve } from "node:path";
 import { buildReport, interruptedReport, type Report, serializeReport } from "../../../report/run/report.ts";
 import { seriesTable } from "../../../report/run/summary/series-table.ts";
-import { summaryMarkdown } from "../../../report/run/summary/summary.ts";
 import { briefSummary, terminalSummary } from "../../../report/run/summary/terminal.ts";
 import { visibleText } from "../../../report/safe-text.ts";
 import { aligned } from "../../../report/text-layout.ts";
@@ -56,14 +55,12 @@ export async function reportScenario(
     const { chartSettings: settings = {} } = options;
     if (Object.keys(settings).length > 0) files.set(figuresFile, figuresJson({ settings, pictures: [] }));
     const drawn = await drawCharts(() => allRunPictures({ report, recording }, settings), files, options);
-    files.set("summary.md", summaryMarkdown(report, { charts: drawn.charts, command: options.command }));
+    const { renderPage, renderSummary } = await import("../../../report/html/page.ts");
+    const { runPage } = await import("../../../report/run/summary/page.ts");
+    const page = runPage(report, { recording, ...drawn, command: options.command });
+    files.set("summary.md", renderSummary(page));
     if (options.html) {
-      const { renderPage } = await import("../../../report/html/page.ts");
-      const { runPage } = await import("../../../report/html/run-page.ts");
-      files.set(
-        "report.html",
-        renderPage(pageTemplate(), runPage(report, { recording, ...drawn, command: options.command })),
-      );
+      files.set("report.html", renderPage(pageTemplate(), page));
       if (recording !== null) files.set(recordingFile, recording);
     }
     await writeReportFolder(resolve(cwd, folder), folder, files, interrupted);

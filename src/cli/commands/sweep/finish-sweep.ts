@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { renderPage } from "../../../report/html/page.ts";
+import { renderPage, renderSummary } from "../../../report/html/page.ts";
 import { visibleText } from "../../../report/safe-text.ts";
 import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { interruptedFolder, writeReportFolder } from "../../../runner/files/report-folder.ts";
@@ -13,13 +13,13 @@ import { type SweepOutcome, sweepResult } from "../../../studies/sweep/plan/swee
 import { analyseSweep } from "../../../studies/sweep/report/analysis.ts";
 import { sweepJson } from "../../../studies/sweep/report/json.ts";
 import { runsTable } from "../../../studies/sweep/report/runs-table.ts";
-import { sweepMarkdown } from "../../../studies/sweep/report/summary.ts";
+import { sweepPage } from "../../../studies/sweep/report/sweep-page.ts";
 import { sweepTerminal } from "../../../studies/sweep/report/terminal.ts";
 import type { PageChoice } from "../../report-options.ts";
 import { type ChartFormat, drawCharts } from "../draw-charts.ts";
 import { openFile } from "../open-file.ts";
 import { tableFiles } from "../table-files.ts";
-import type { PageOptions } from "./run-pages.ts";
+import { makeRunPages, type PageOptions } from "./run-pages.ts";
 
 export interface SweepOutput extends PageChoice, PageOptions {
   /** Folder of the report, as the user would name it. */
@@ -54,30 +54,25 @@ export async function finishSweep(plan: Plan, outcome: SweepOutcome, output: Swe
     files.set(figuresFile, figuresJson({ settings: plan.study.charts, pictures }));
     return pictures;
   };
-  const { charts, ...figures } = await drawCharts(makePictures, files, {
+  const figures = await drawCharts(makePictures, files, {
     ...output,
     chartSettings: plan.study.charts,
     interrupted,
     warn,
   });
-  const commands = { command: plan.command, commandOf: plan.commandFor, setLine };
-  files.set("summary.md", sweepMarkdown(analysis, { charts, ...commands }));
-  if (output.html) {
-    const { sweepPage } = await import("../../../studies/sweep/report/sweep-page.ts");
-    const { makeRunPages } = await import("./run-pages.ts");
-    const pages = await makeRunPages(plan, analysis, output, io);
-    for (const { file, text } of pages.values()) files.set(file, text);
-    const pageOf = (point: number) => pages.get(point)?.file ?? null;
-    const page = sweepPage(analysis, { ...figures, pageOf, ...commands });
-    files.set("report.html", renderPage(pageTemplate(), page));
-  }
+  const runPages = output.html ? await makeRunPages(plan, analysis, output, io) : null;
+  for (const { file, text } of runPages?.values() ?? []) files.set(file, text);
+  const pageOf = (point: number) => runPages?.get(point)?.file ?? null;
+  const page = sweepPage(analysis, { ...figures, pageOf, command: plan.command, commandOf: plan.commandFor, setLine });
+  files.set("summary.md", renderSummary(page));
+  if (output.html) files.set("report.html", renderPage(pageTemplate(), page));
   const keepsEarlier = io.interrupted.aborted && hasCompleteReport(resolve(io.cwd, output.folder));
   const folder = keepsEarlier ? interruptedFolder(output.folder) : output.folder;
   await writeReportFolder(resolve(io.cwd, folder), folder, files, interrupted);
   if (output.open && !io.interrupted.aborted) await openFile(resolve(io.cwd, folder, "report.html"), io);
   const remarks = (analysis.sweep.remarks ?? []).filter((remark) => !output.shownRemarks?.includes(remark));
   const printed = { ...analysis, sweep: { ...analysis.sweep, remarks } };
-  const chart = charts[0]?.file === "updates.png" ? `  chart:  ${folder}/updates.png\n` : "";
+  const chart = figures.pictures[0]?.file === "updates.png" ? `  chart:  ${folder}/updates.png\n` : "";
   if (output.json) io.out(json);
   else if (!quiet)
     io.out(

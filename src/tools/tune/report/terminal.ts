@@ -1,7 +1,6 @@
 import { formatCount } from "../../../kernel/units.ts";
 import { countOf } from "../../../report/format.ts";
-import { codeBlock, plain } from "../../../report/safe-text.ts";
-import { scorecardLines, scorecardMarkdown } from "../../../report/scorecard/layout.ts";
+import { scorecardLines } from "../../../report/scorecard/layout.ts";
 import { formatExpected } from "../../../report/scorecard/sentences.ts";
 import { wrap } from "../../../report/text-layout.ts";
 import type { TuningResult } from "./result.ts";
@@ -12,16 +11,6 @@ import { formatAim } from "./words.ts";
 export function tuningTerminal(result: TuningResult, width: number): string {
   const table = result.scorecard ? scorecardLines(result.scorecard, width) : [];
   return `${[...wrap(`${result.name}: ${tuningSubject(result)}`, width), "", ...table, ...settingLines(result)].join("\n")}\n`;
-}
-
-/** `summary.md`. Ends with a newline. */
-export function tuningMarkdown(result: TuningResult): string {
-  const table = result.scorecard ? scorecardMarkdown(result.scorecard) : [];
-  const evidence = evidenceLines(result)
-    .map((line) => `- ${plain(line)}`)
-    .join("\n");
-  const settings = settingLines(result);
-  return `${[`# ${plain(`${result.name}: ${tuningSubject(result)}`)}`, ...table, ...(settings.length > 0 ? [codeBlock(settings)] : []), evidence && `## Requirements\n\n${evidence}`].join("\n\n").trimEnd()}\n`;
 }
 
 export function tuningSubject(result: TuningResult): string {

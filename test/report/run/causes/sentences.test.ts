@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { codeInText } from "../../../../src/report/html/blocks.ts";
+import { htmlText, prose } from "../../../../src/report/blocks/text.ts";
 import { faultsClause } from "../../../../src/report/planned-faults.ts";
 import { causeInRun, formatUnsettled } from "../../../../src/report/run/causes/causes.ts";
 import { withUnitsTied, wrap } from "../../../../src/report/text-layout.ts";
@@ -14,7 +14,7 @@ test("a line to paste stays as it is, in a terminal of any width and on a page",
     expect(wrap(text, width).join("\n")).toContain(line);
     expect(wrap(text, width).join(" ")).toBe(text);
   }
-  expect(codeInText(text).text).toContain(`<code>${line.slice(1, -1)}</code>`);
+  expect(htmlText(prose(text)).text).toContain(`<code>${line.slice(1, -1)}</code>`);
   expect(withUnitsTied("after 5 s")).toBe("after 5\u00A0s");
 });
 

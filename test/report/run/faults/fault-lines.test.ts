@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { millisecond, second } from "../../../../src/kernel/time.ts";
-import { runPage } from "../../../../src/report/html/run-page.ts";
+import { htmlOf, markdownOf } from "../../../../src/report/blocks/blocks.ts";
 import {
   faultLines,
   formatImpact,
   occurrenceLines,
   sentenceOf,
 } from "../../../../src/report/run/faults/fault-lines.ts";
-import { summaryMarkdown } from "../../../../src/report/run/summary/summary.ts";
+import { runPage } from "../../../../src/report/run/summary/page.ts";
 import { briefSummary, terminalSummary } from "../../../../src/report/run/summary/terminal.ts";
 import { reportOf } from "../../simulated-report.ts";
 
@@ -133,12 +133,8 @@ faults: [{ at: 10 s, powerOff: [eu] }]`);
     expect(measurements.bytes.steady?.from).toBeGreaterThanOrEqual(10 * second);
     const { what, effects } = faultLines(report)[0]!;
     expect(what).toBe("at 10 s, power off at eu, until the end");
-    const texts = [
-      briefSummary(report, 100, []),
-      terminalSummary(report, 100),
-      summaryMarkdown(report, { charts: [], command: "" }),
-      runPage(report, { recording: null, pictures: [], command: null }).body.text,
-    ];
+    const { body } = runPage(report, { recording: null, pictures: [], command: null });
+    const texts = [briefSummary(report, 100, []), terminalSummary(report, 100), markdownOf(body), htmlOf(body).text];
     for (const text of texts)
       for (const part of [what, ...effects])
         expect(text.replace(/<\/?span[^>]*>/g, "").replace(/\s+/g, " ")).toContain(part);

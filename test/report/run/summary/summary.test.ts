@@ -1,24 +1,29 @@
 import { describe, expect, it } from "vitest";
-import { buildReport } from "../../../../src/report/run/report.ts";
-import { summaryMarkdown } from "../../../../src/report/run/summary/summary.ts";
+import { renderSummary } from "../../../../src/report/html/page.ts";
+import { buildReport, type Report } from "../../../../src/report/run/report.ts";
+import { runPage } from "../../../../src/report/run/summary/page.ts";
 import { madeReport, madeReports } from "../../made-reports.ts";
 import { makeMeasurements, makeScenario, noCourse } from "../../make-measurements.ts";
 
 const options = {
-  charts: [{ file: "convergence.png", title: "membership known over time" }],
+  recording: null,
+  figures: [],
+  pictures: [{ png: new Uint8Array(), file: "convergence.png", title: "membership known over time" }],
   command: "npx gossipsim run scenarios/made-up.yaml --seed 1",
 };
 
-describe("summaryMarkdown", () => {
+const summaryOf = (report: Report, changes = {}) => renderSummary(runPage(report, { ...options, ...changes }));
+
+describe("summary.md", () => {
   it.each(Object.keys(madeReports))("reads well: %s", async (name) => {
-    const text = summaryMarkdown(madeReport(name), options);
+    const text = summaryOf(madeReport(name));
     expect(text).not.toMatch(/NaN|undefined|null|Infinity/);
     // The others are the same page with other numbers.
     if (name === "expectations") await expect(text).toMatchFileSnapshot(`snapshots/summary-${name}.md`);
   });
 
   it("has tables whose rows add up to the stated total", () => {
-    const tables = summaryMarkdown(madeReport("regions"), options)
+    const tables = summaryOf(madeReport("regions"))
       .split("\n\n")
       .filter((block) => block.includes("**sum**"));
     expect(tables).toHaveLength(4);
@@ -37,7 +42,7 @@ describe("summaryMarkdown", () => {
     const report = buildReport(makeScenario(), [
       { seed: 1, fingerprint: "", course: noCourse, measurements: { ...made, bytes } },
     ]);
-    const line = summaryMarkdown(report, options)
+    const line = summaryOf(report)
       .split("\n")
       .find((candidate) => candidate.startsWith("| not accounted for"))!;
     expect(line.split("|")[2]!.trim()).toBe(lacking(made.bytes.byComponent.stamps));
@@ -48,12 +53,12 @@ describe("summaryMarkdown", () => {
     const infosByKey = [{ key: "a|b", infos: 1, bytes: made.bytes.byComponent.infos }];
     const measurements = { ...made, bytes: { ...made.bytes, infosByKey } };
     const report = buildReport(makeScenario(), [{ seed: 1, fingerprint: "", course: noCourse, measurements }]);
-    expect(summaryMarkdown(report, options)).toMatch(/\| `a\\\|b` +\| +1 \|/);
+    expect(summaryOf(report)).toMatch(/\| `a\\\|b` +\| +1 \|/);
   });
 
   it("has the command that repeats the run", () => {
     const command = "npx gossipsim run 'my file.yaml' --seed 1 --set duration=5s";
-    const text = summaryMarkdown(madeReport("ten-nodes"), { charts: [], command });
+    const text = summaryOf(madeReport("ten-nodes"), { pictures: [], command });
     expect(text).toContain(`\`\`\`sh\n${command}\n\`\`\``);
     expect(text).not.toContain("![");
   });

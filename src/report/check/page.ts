@@ -1,6 +1,15 @@
-import { type CheckedScenario, failsCheck, type Recording } from "../check/checked.ts";
-import { detailsOf, replaySeed } from "../check/details.ts";
-import { largestChanges, overallOf } from "../check/overall.ts";
+import { type Blocks, box, command, htmlOf, pageOnly, paragraph, preformatted, section } from "../blocks/blocks.ts";
+import { scorecardBlocks } from "../blocks/scorecard.ts";
+import { code, htmlText, prose } from "../blocks/text.ts";
+import { changeTable } from "../compare/change-table.ts";
+import { bySize } from "../compare/comparison.ts";
+import type { MeanValue } from "../compare/mean-value.ts";
+import { countOf } from "../format.ts";
+import { html, type Markup } from "../html/markup.ts";
+import type { Page } from "../html/page.ts";
+import { type CheckedScenario, failsCheck, type Recording } from "./checked.ts";
+import { detailsOf, replaySeed } from "./details.ts";
+import { largestChanges, overallOf } from "./overall.ts";
 import {
   deliveryCaveat,
   formatBandwidth,
@@ -8,14 +17,7 @@ import {
   type OverviewCell,
   type OverviewRow,
   overviewOf,
-} from "../check/overview.ts";
-import { bySize } from "../compare/comparison.ts";
-import type { MeanValue } from "../compare/mean-value.ts";
-import { countOf } from "../format.ts";
-import { changeTable, codeInText, commandBlock } from "./blocks.ts";
-import { html, type Markup } from "./markup.ts";
-import type { Page } from "./page.ts";
-import { scorecardBlock } from "./scorecard-table.ts";
+} from "./overview.ts";
 
 /**
  * The results of a check as a page: a list of the scenarios, the worst first, each with bars for before and after, and
@@ -25,24 +27,19 @@ export function checkPage(all: readonly CheckedScenario[], recording: Recording)
   const rows = overviewOf(all, recording);
   const title = `${rows.some(({ fails }) => fails) ? "Check failed. " : ""}${countOf(all.length, "scenario")}: ${formatStates(rows)}`;
   const bandwidth = formatBandwidth(all);
-  return {
-    title,
-    kind: "check",
-    data: new Map(),
-    body: html`
-<header class="intro"><h1>${title}</h1></header>
+  const scenarios = () => html`<h1>${title}</h1>
 <p class="note">Upper bar: the baseline; lower bar: now.</p>
-<div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, rows.length === 1, recording))}</div>
-${bandwidth === null ? null : html`<div class="verdict"><p>Bandwidth: ${codeInText(bandwidth)}</p></div>`}`,
-  };
+<div id="scenarios">${rows.map((row) => entry(row, rows.length === 1, recording))}</div>`;
+  const total = box("verdict", paragraph(bandwidth && prose(`Bandwidth: ${bandwidth}`)));
+  return { title, kind: "check", body: [pageOnly(scenarios), total] };
 }
 
-function entry(row: OverviewRow, id: string, isOpen: boolean, recording: Recording): Markup {
+function entry(row: OverviewRow, isOpen: boolean, recording: Recording): Markup {
   const { checked, state, fails, cells, note } = row;
   return html`<details class="checked" data-name="${checked.name} ${checked.file}" data-tags="${tagsOf(row).join()}"${isOpen ? html` open` : null}>
-<summary><span class="scenario"><span class="state is-${fails ? "failed" : state.replace(" ", "-")}">${state}</span> <strong id="${id}">${checked.name}</strong>${note === "" ? null : html`<span class="note ${fails || deliveryCaveat(checked) ? "worse" : ""}">${codeInText(note)}</span>`}</span>
+<summary><span class="scenario"><span class="state is-${fails ? "failed" : state.replace(" ", "-")}">${state}</span> <strong>${checked.name}</strong>${note === "" ? null : html`<span class="note ${fails || deliveryCaveat(checked) ? "worse" : ""}">${htmlText(prose(note))}</span>`}</span>
 ${cells.map((cell) => bars(cell.title, cell))}</summary>
-${checked.subject === undefined ? null : html`<p class="note">${[checked.subject, checked.method].filter(Boolean).join("; ")}</p>`}${details(checked, id, recording)}
+${checked.subject === undefined ? null : html`<p class="note">${[checked.subject, checked.method].filter(Boolean).join("; ")}</p>`}${htmlOf(details(checked, recording))}
 </details>\n`;
 }
 
@@ -71,16 +68,18 @@ function bars(title: string, { before, after, change, direction }: OverviewCell)
   return html`<span class="bars"><span class="title">${title} <strong class="${direction}">${change}</strong></span>${after === null ? "–" : [bar(before, "before"), bar(after, direction)]}</span>`;
 }
 
-function details(checked: CheckedScenario, id: string, recording: Recording): Markup {
+function details(checked: CheckedScenario, recording: Recording): Blocks {
   const { file, seeds, expectations, divergence, failed } = checked;
   const { scorecard, verdict, commands, more, changes } = detailsOf(checked, recording);
   const seed = failed[0]?.seed ?? replaySeed(checked) ?? divergence?.seed ?? seeds[0] ?? 1;
+  const replay = checked.commands ? `${checked.commands.replay(seed)} --open` : null;
   const met = expectations.flatMap(({ met, label, words }) => (met ? `meets ${label}: ${words}` : []));
   const lines = [...met, ...more, ...commands.filter((line) => !line.startsWith("replay:"))];
-  return html`${scorecard && scorecardBlock(scorecard, `scorecard of ${checked.name}`)}
-<div class="verdict${failsCheck(checked, recording) ? " is-worse" : ""}">${verdict.map((sentence) => html`<p>${codeInText(sentence)}</p>`)}</div>
-${changeTable(id, changes)}
-<h2>Look into <code>${file}</code></h2>
-${lines.length === 0 ? null : html`<pre tabindex="0">${lines.join("\n")}</pre>`}
-${checked.commands ? commandBlock(`${checked.commands.replay(seed)} --open`) : null}`;
+  const sentences = verdict.map((text) => paragraph(prose(text)));
+  return [
+    scorecard && scorecardBlocks(scorecard, `scorecard of ${checked.name}`),
+    box(failsCheck(checked, recording) ? "verdict is-worse" : "verdict", sentences),
+    changeTable(checked.name, changes),
+    section(["Look into ", code(file)], preformatted(lines), command(replay)),
+  ];
 }
