@@ -29,7 +29,7 @@ describe("the convergence chart", () => {
     label,
     runs: times.map(completeAt),
     bound,
-    deliveredLess: false,
+    timeline: { measure: {}, faults: [] },
   });
   const [{ panels }] = convergencePictures([series("a", [10, 20, 30], 5), series("b", [40], 25)], {
     heading: "",

@@ -1,9 +1,7 @@
 // What the command, the page and its worker tell each other.
 
-import type { BandTimeline } from "../../report/charts/bands.ts";
 import type { ConvergenceSeries } from "../../report/compare/curve-panels.ts";
 import type { ScoredSide } from "../../report/scorecard/standing.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
 import type { Mistake } from "../../scenario/scenario-error.ts";
 
 /** The name of the edited scenario in error messages. */
@@ -51,8 +49,7 @@ export interface PlayResult {
   /** What did not arrive or complete, and why; null if all is well. */
   readonly warning: string | null;
   readonly remarks: readonly string[];
-  readonly series: Omit<ConvergenceSeries, "label"> & { readonly timeline: BandTimeline };
-  readonly duration: Scenario["duration"];
+  readonly series: Omit<ConvergenceSeries, "label">;
   /** This and the rest describe the first seed. */
   readonly fingerprint: string;
   readonly runData: Uint8Array;

@@ -2,15 +2,14 @@ import { formatDuration } from "../../../kernel/units.ts";
 import { SlowestUpdates } from "../../../measure/spread/slowest-updates.ts";
 import type { ConvergenceCurves } from "../../../measure/updates/convergence-curves.ts";
 import { isWide } from "../../charts/axis.ts";
-import { type BandTimeline, bandsOf } from "../../charts/bands.ts";
+import { bandsOf } from "../../charts/bands.ts";
 import { valuesOn } from "../../charts/panel.ts";
 import type { Curve, Look, Panel, Picture, Point, PointLabel } from "../../charts/picture.ts";
 import { categoryLooks } from "../../charts/style.ts";
+import { type ConvergenceSeries, endOf } from "../../compare/curve-panels.ts";
 import type { TablePlace } from "../../scorecard/standing.ts";
 
-export interface UpdateSeries extends Pick<Curve, "label" | "name"> {
-  readonly runs: readonly ConvergenceCurves[];
-  readonly timeline: BandTimeline;
+export interface UpdateSeries extends Pick<ConvergenceSeries, "label" | "name" | "runs" | "timeline"> {
   readonly place?: TablePlace | undefined;
   /** Some run timed more updates than its curve keeps. */
   readonly isThinned?: boolean;
@@ -49,7 +48,7 @@ export function updatesPicture(
   const times = valuesOn({ curves: groups.flatMap(({ curves }) => curves) }, "y");
   const [least, most] = [Math.min(...times), Math.max(...times)];
   const scale = isWide(times) ? { logarithmic: true, from: least / 1.5, to: 1.5 * most } : { max: 1.15 * most };
-  const end = runs.reduce((last, { bytes }) => Math.max(last, bytes.at(-1)?.[0] ?? 0), 0);
+  const end = endOf(all);
   const hasSeeds = runs.length > all.length;
   const usualTitle = hasSeeds ? "update time, worst seed" : all.some((one) => one.isThinned) && "slowest update time";
   // A fault's row "slowest update" is timed to all nodes.

@@ -1,4 +1,3 @@
-import { bandsOf } from "../../../report/charts/bands.ts";
 import { categoryLooks } from "../../../report/charts/style.ts";
 import { curvePictures } from "../../../report/compare/chart-convergence.ts";
 import { updatesPicture } from "../../../report/run/charts/chart-updates.ts";
@@ -64,14 +63,9 @@ export class PinBoard {
       ...(runs.length > 1 ? [make("p", { class: "note" }, card.footnotes.join("; ").replaceAll("`", ""))] : []),
     );
     this.element.style.setProperty("--runs", `${runs.length}`);
-    const end = Math.max(...runs.map(({ result }) => result.duration));
     const series = runs.map(({ result }, index) => ({ ...result.series, label: labels[index] ?? "" }));
-    const timelines = series.map(({ timeline }) => timeline);
     const words = { heading: "", notes: [] };
-    const pictures = [
-      updatesPicture(series, words) ?? [],
-      curvePictures(series, { ...words, bands: bandsOf(timelines, end) }),
-    ].flat();
+    const pictures = [updatesPicture(series, words) ?? [], curvePictures(series, words)].flat();
     this.#drawing = new AbortController();
     showFigures(
       this.#curves,
