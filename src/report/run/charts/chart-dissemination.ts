@@ -8,7 +8,7 @@ import type { Report } from "../report.ts";
 import { formatKeys } from "../run-words.ts";
 import { runScorecard } from "../summary/run-scorecard.ts";
 import { shareAxis } from "./chart-membership.ts";
-import { headingOf, measurementsOf, runConditions, seedCurves, tableValues, withMean } from "./chart-parts.ts";
+import { measurementsOf, runConditions, runPicture, seedCurves, tableValues, withMean } from "./chart-parts.ts";
 
 /** How long infos take to arrive: share of all arrivals within a time of the publication. Null without any arrival. */
 export function disseminationPicture(report: Report): Picture | null {
@@ -19,33 +19,26 @@ export function disseminationPicture(report: Report): Picture | null {
   const runs = measurementsOf(arrived);
   if (runs.length === 0) return null;
   const x = delayAxis(runs);
-  const title = "update delivery latency";
   const curves = seedCurves(
     runs.map((run) => arrivalCurve(run, x)),
     "deliveries",
     arrived,
   ).map((curve, index) => ({ ...curve, until: knownUntil(runs[index] ? [runs[index]] : runs) }));
-  const marks = updateMarks(report);
-  return {
-    file: "dissemination",
-    title,
-    heading: headingOf(report, title),
-    notes: [
-      runConditions(report) + keysClause(formatKeys(report.runs)),
-      [...tableValues(report, "dissemination.delivered"), ...(marks.length > 0 ? [aboutUpdateTimes] : [])].join(" · "),
-    ].filter(Boolean),
-    panels: [
-      {
-        x: { ...x, to: 1.08 * x.to },
-        y: shareAxis("deliveries made"),
-        curves: withMean(curves, arrivalCurves(measurementsOf(report), x)),
-        marks,
-      },
-    ],
+  const panel = {
+    x: { ...x, to: 1.08 * x.to },
+    y: shareAxis("deliveries made"),
+    curves: withMean(curves, arrivalCurves(measurementsOf(report), x)),
+    marks: updateMarks(report),
   };
+  return deliveryPicture(report, { file: "dissemination", title: "update delivery latency", panels: [panel] });
 }
 
-export const aboutUpdateTimes = "an update is timed until 99 % of the nodes have it";
+/** A figure with the curve of the deliveries, whose notes name the keys and what was delivered. */
+export function deliveryPicture(report: Report, figure: Pick<Picture, "file" | "title" | "panels">): Picture {
+  const facts = tableValues(report, "dissemination.delivered");
+  if (updateMarks(report).length > 0) facts.push("an update is timed until 99 % of the nodes have it");
+  return runPicture(report, { ...figure, facts }, runConditions(report) + keysClause(formatKeys(report.runs)));
+}
 
 /** More labels than this would leave the curve no room. */
 const maxMarks = 3;

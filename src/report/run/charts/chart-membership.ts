@@ -4,7 +4,7 @@ import { timeBands } from "../../charts/bands.ts";
 import type { ChartAxis, Mark, Picture, Point } from "../../charts/picture.ts";
 import { rowLabel } from "../../scorecard/rows.ts";
 import type { Report } from "../report.ts";
-import { headingOf, markAt, measurementsOf, runConditions, seedCurves, withMean } from "./chart-parts.ts";
+import { markAt, measurementsOf, runPicture, seedCurves, withMean } from "./chart-parts.ts";
 
 /** Share of membership known over time; several seeds behind their median. */
 export function membershipPicture(report: Report): Picture | null {
@@ -12,33 +12,21 @@ export function membershipPicture(report: Report): Picture | null {
   if (runs.every(({ membership }) => membership.series.length === 0)) return null;
   const end = Math.max(...runs.map(endOfInterest));
   const bySeed = runs.map((run) => membershipCurve(run, Math.min(end, run.endTime)));
-  const title = "membership known over time";
-  const notes = [
-    ...(end < Math.max(...runs.map(({ endTime }) => endTime))
-      ? [`the chart ends at ${formatDuration(end)}; the rest of the run is flat`]
-      : []),
+  const lastEnd = Math.max(...runs.map(({ endTime }) => endTime));
+  const facts = [
+    ...(end < lastEnd ? [`the chart ends at ${formatDuration(end)}; the rest of the run is flat`] : []),
     ...(!report.interrupted?.isCutShort && runs.every(({ membership }) => membership.time === null)
       ? ["membership was never complete"]
       : []),
   ];
-  return {
-    file: "membership",
-    title,
-    heading: headingOf(report, title),
-    notes: [runConditions(report), ...(notes.length === 0 ? [] : [notes.join(" · ")])],
-    panels: [
-      {
-        x: timeAxis,
-        y: shareAxis("membership known"),
-        curves: withMean(seedCurves(bySeed, "share known", report), bySeed).map((curve) => ({
-          ...curve,
-          until: Math.max(...runs.map(({ endTime }) => endTime)),
-        })),
-        bands: timeBands([report], end),
-        marks: marksOf(runs),
-      },
-    ],
+  const panel = {
+    x: timeAxis,
+    y: shareAxis("membership known"),
+    curves: withMean(seedCurves(bySeed, "share known", report), bySeed).map((curve) => ({ ...curve, until: lastEnd })),
+    bands: timeBands([report], end),
+    marks: marksOf(runs),
   };
+  return runPicture(report, { file: "membership", title: "membership known over time", facts, panels: [panel] });
 }
 
 export const timeAxis: ChartAxis = { title: "virtual time", quantity: "ns" };

@@ -4,7 +4,7 @@ import type { Measurements } from "../../../measure/measurements.ts";
 import { withKindMetrics } from "../../../measure/metrics/kind-metrics.ts";
 import { median, quantile } from "../../../measure/stats/statistics.ts";
 import type { CurvePoint } from "../../../measure/updates/convergence-curves.ts";
-import type { Curve, Mark, Point } from "../../charts/picture.ts";
+import type { Curve, Mark, Picture, Point } from "../../charts/picture.ts";
 import { colours } from "../../charts/style.ts";
 import { wholeRunLabel } from "../../charts/whole-run.ts";
 import { endApart, overSeeds } from "../../compare/curve-panels.ts";
@@ -29,6 +29,16 @@ export function headingOf({ scenario: { name } }: Report, shows: string): string
 /** "195 nodes · seed 1 · 60 s of virtual time". */
 export function runConditions(report: Report): string {
   return `${countOf(report.scenario.cluster.nodes, "node")} · ${countSeeds(report)} · ${lengthOfRuns(report)} of ${formatClock(report)} · ${formatSubject([report.scenario])}`;
+}
+
+/** A figure of a run. Its `facts` make a line below the conditions. */
+export function runPicture(
+  report: Report,
+  { facts, ...figure }: Pick<Picture, "file" | "title" | "panels"> & { readonly facts: readonly string[] },
+  conditions = runConditions(report),
+): Picture {
+  const notes = [conditions, facts.join(" · ")].filter(Boolean);
+  return { ...figure, heading: headingOf(report, figure.title), notes };
 }
 
 /** The curve of a single run, or those of several runs behind that of the median run. */
