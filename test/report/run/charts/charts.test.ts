@@ -13,6 +13,8 @@ const files = (report: Report) => runPictures(report).map(({ file }) => file);
 const pictureOf = (report: Report, file: string) =>
   runPictures(report).find((picture) => picture.file === file) as Picture;
 
+const side = (report: Report, label: string) => ({ ...report, label, look: { colour: "#0072b2" } });
+
 function reportOf(...measurements: ReturnType<typeof makeMeasurements>[]): Report {
   const seeds = measurements.map((_, index) => index + 1);
   const runs = measurements.map((measurements, index) => ({
@@ -43,7 +45,7 @@ describe("the charts of a run", () => {
     const measure = { ...whole.scenario.measure, from: 20 * second, to: 40 * second };
     const windowed = { ...whole, scenario: { ...whole.scenario, measure } };
     expect(pictureOf(windowed, "bytes-per-node").panels[0]!.y.title).toBe("payload, from 20 s to 40 s");
-    const { panels } = comparisonPicture({ report: whole, label: "a" }, { report: windowed, label: "b" });
+    const { panels } = comparisonPicture(side(whole, "a"), side(windowed, "b"));
     expect(panels.at(-1)!.y.title).toBe("whole run / from 20 s to 40 s");
   });
 
@@ -83,7 +85,7 @@ describe("the charts of a run", () => {
     for (const file of ["convergence", "bandwidth"])
       expect(pictureOf(reportOf(made), file).panels[0]!.bands).toEqual(expected);
     expect(
-      comparisonPicture({ report: reportOf(made), label: "a" }, { report: reportOf(made), label: "b" }).panels.find(
+      comparisonPicture(side(reportOf(made), "a"), side(reportOf(made), "b")).panels.find(
         ({ name }) => name === "bandwidth",
       )!.bands,
     ).toEqual(expected);
@@ -146,17 +148,15 @@ describe("the chart of a comparison", () => {
         { seed: 1, fingerprint: "", course: noCourse, measurements: makeMeasurements() },
       ]);
     });
-    const picture = comparisonPicture({ report: a!, label: "a.yaml" }, { report: b!, label: "b.yaml" });
+    const picture = comparisonPicture(side(a!, "a.yaml"), side(b!, "b.yaml"));
     expect(picture.heading).toBe("made-up\nhigh water stamps: full against delta");
     expect(picture.panels[1]!.curves.map(({ label }) => label)).toEqual(["a.yaml", "b.yaml"]);
-    expect(comparisonPicture({ report: a!, label: "a.yaml" }, { report: a!, label: "b.yaml" }).heading).toBe(
-      "a.yaml against b.yaml",
-    );
+    expect(comparisonPicture(side(a!, "a.yaml"), side(a!, "b.yaml")).heading).toBe("a.yaml against b.yaml");
   });
 
   it("has membership, dissemination, bytes over time and by component", async () => {
     const [a, b] = [madeReport("partition"), madeReport("several-seeds")];
-    const outline = outlineOf(comparisonPicture({ report: a, label: "before" }, { report: b, label: "after" }));
+    const outline = outlineOf(comparisonPicture(side(a, "before"), side(b, "after")));
     await expect(`${outline}\n`).toMatchFileSnapshot("snapshots/chart-comparison.txt");
   });
 });
