@@ -81,33 +81,14 @@ export function stepsOf(points: readonly Point[]): CurvePoint[] {
   return points.map(({ x, y }) => [x, y]);
 }
 
-/**
- * The median curve of several runs, for growing shares: at each change of any run (thinned to about a thousand points),
- * the share that half of the runs have reached. So it reaches each share at the median of the runs' times.
- */
+/** The share that half of the runs have reached, so that the curve reaches each share at the median of their times. */
 export function medianCurve(curves: readonly (readonly Point[])[]): Point[] {
-  if (curves.length === 1) return [...(curves[0] ?? [])];
-  const places = [...new Set(curves.flatMap((curve) => curve.map(({ x }) => x)))].sort((a, b) => a - b);
-  const every = Math.max(1, Math.ceil(places.length / 1000));
-  // All curves are read from left to right once.
-  const next = curves.map(() => 0);
-  return places.flatMap((x, index) => {
-    const values = curves.map((curve, run) => {
-      let at = next[run] ?? 0;
-      for (; (curve[at]?.x ?? Number.POSITIVE_INFINITY) <= x; at++);
-      next[run] = at;
-      return curve[at - 1]?.y ?? 0;
-    });
-    if (index % every !== 0 && index < places.length - 1) return [];
-    return {
-      x,
-      y:
-        quantile(
-          values.sort((a, b) => b - a),
-          50,
-        ) ?? 0,
-    };
-  });
+  const reachedByHalf = (shares: number[]) =>
+    quantile(
+      shares.toSorted((a, b) => b - a),
+      50,
+    ) ?? 0;
+  return overSeeds(curves.map(stepsOf), "steps", reachedByHalf).points;
 }
 
 /** When runs reached something, if half of them did: the median, with a word on those that did not. */
