@@ -60,7 +60,7 @@ export function updateMarks(report: Report): Mark[] {
 }
 
 /** From a publication on. Logarithmic if a few slow arrivals would otherwise compress all others at the left edge. */
-export function delayAxis(runs: readonly Measurements[]): ChartAxis & { readonly from: number; readonly to: number } {
+function delayAxis(runs: readonly Measurements[]): ChartAxis & { readonly from: number; readonly to: number } {
   const times = runs.flatMap(({ dissemination }) => dissemination.cdf.map(({ time }) => time));
   const to = times.reduce((a, b) => Math.max(a, b), 0);
   const shortest = times.reduce((least, time) => (time > 0 ? Math.min(least, time) : least), to);
@@ -83,7 +83,7 @@ function arrivalCurve(run: Measurements, { from, to }: ReturnType<typeof delayAx
 }
 
 /** The curves of all runs that owed deliveries, also of those that made none. */
-export function arrivalCurves(runs: readonly Measurements[], axis: ReturnType<typeof delayAxis>) {
+function arrivalCurves(runs: readonly Measurements[], axis: ReturnType<typeof delayAxis>) {
   return runs
     .filter(({ dissemination: { cdf, undelivered } }) => cdf.length + undelivered > 0)
     .map((run) => arrivalCurve(run, axis));

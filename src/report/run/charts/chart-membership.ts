@@ -48,7 +48,7 @@ function endOfInterest({ endTime, membership, settled, faults }: Measurements): 
 }
 
 /** Membership over time, starting at 0 and extended to `end`. */
-export function membershipCurve({ membership: { series } }: Measurements, end: number): Point[] {
+function membershipCurve({ membership: { series } }: Measurements, end: number): Point[] {
   const points = series.filter(({ time }) => time <= end).map(({ time, share }) => ({ x: time, y: share }));
   return [{ x: 0, y: 0 }, ...points, { x: end, y: points.at(-1)?.y ?? 0 }];
 }

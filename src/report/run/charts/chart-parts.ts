@@ -77,12 +77,12 @@ export function withMean(curves: readonly Curve[], bySeed: readonly (readonly Po
   ];
 }
 
-export function stepsOf(points: readonly Point[]): CurvePoint[] {
+function stepsOf(points: readonly Point[]): CurvePoint[] {
   return points.map(({ x, y }) => [x, y]);
 }
 
 /** The share that half of the runs have reached, so that the curve reaches each share at the median of their times. */
-export function medianCurve(curves: readonly (readonly Point[])[]): Point[] {
+function medianCurve(curves: readonly (readonly Point[])[]): Point[] {
   const reachedByHalf = (shares: number[]) =>
     quantile(
       shares.toSorted((a, b) => b - a),

@@ -285,6 +285,6 @@ describe("a comparison by a setting", () => {
     const [{ name, x, curves }] = drawn((await written(text, "compare")).pictures(), "comparison").panels;
     const complete = Math.max(...curves.map(({ points }) => points.find(({ y }) => y === 1)!.x));
     expect(name).toBe("membership");
-    expect(x.max! / complete).toBeCloseTo(1.25);
+    expect(x.to! / complete).toBeCloseTo(1.08);
   });
 });
