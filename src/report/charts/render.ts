@@ -95,9 +95,9 @@ async function loadRenderer(): Promise<Renderer> {
       import("chartjs-node-canvas"),
     ]);
     // gossipsim has its own fonts, so that text looks the same on every machine.
-    for (const file of ["DejaVuSans.ttf", "DejaVuSans-Bold.ttf"]) {
+    for (const [file, weight] of Object.entries({ "DejaVuSans.ttf": 400, "DejaVuSans-Bold.ttf": 700 })) {
       const path = `${packageFolder}fonts/${file}`;
-      if (GlobalFonts.registerFromPath(path, fontFamily) === null) throw new Error(`no font in ${path}`);
+      if (GlobalFonts.registerFromPath(path, fontFamily, { weight }) === null) throw new Error(`no font in ${path}`);
     }
     let chartClass: typeof Chart | undefined;
     const serviceFor = ({ width, height }: Size) =>
