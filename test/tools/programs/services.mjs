@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { createRequire, isBuiltin } from "node:module";
+import { createRequire } from "node:module";
 import { join } from "node:path";
 import { test } from "node:test";
 import tls from "node:tls";
@@ -134,8 +134,8 @@ test("writes outside a node's disk are refused, and disks are removed", async ()
   assert.deepEqual([dataDir.endsWith("node-1"), existsSync(join(dataDir, "../.."))], [true, false]);
 });
 
-test("SQLite stays on the disk, and a crash releases its locks", { skip: !isBuiltin("node:sqlite") }, async () => {
-  const open = 'new (require("node:sqlite").DatabaseSync)';
+test("SQLite stays on the disk, and a crash releases its locks", async () => {
+  const open = 'new (process.getBuiltinModule("node:sqlite").DatabaseSync)';
   const sim = await start(`export default (host) => {
     const db = ${open}(host.dataDir + "/db");
     db.exec("create table if not exists t(n); insert into t values (1); begin exclusive; insert into t values (10)");
