@@ -3,7 +3,7 @@ import { markdownText } from "../blocks/text.ts";
 import { hasContent, hasPoints } from "../charts/figures.ts";
 import type { Picture } from "../charts/picture.ts";
 import { html, Markup } from "./markup.ts";
-import { base64, packData } from "./page.ts";
+import { packData } from "./page.ts";
 
 export interface RenderedPicture {
   /** The name of the PNG file beside the summary. */
@@ -38,11 +38,11 @@ function figuresHtml({ figures = [], pictures }: PageFigures): Markup {
     .filter(hasContent);
   const stills = pictures.map(
     ({ title, png }) =>
-      html`<figure><img src="data:image/png;base64,${base64(png)}" alt="${title}"><figcaption>${title}</figcaption></figure>\n`,
+      html`<figure><img src="data:image/png;base64,${png.toBase64()}" alt="${title}"><figcaption>${title}</figcaption></figure>\n`,
   );
   const { text } =
     html`<div id="figures"></div>${stills.length === 0 ? null : html`<div class="pictures">${stills}</div>`}
-<script type="text/plain" id="figures-data">${base64(packData({ figures: shown }, {}))}</script>`;
+<script type="text/plain" id="figures-data">${packData({ figures: shown }, {}).toBase64()}</script>`;
   return new Markup(start + text + end);
 }
 

@@ -19,7 +19,7 @@ export function renderPage(template: string, { title, kind, body, data }: Page):
     title: html`${title}`,
     kind: html`${kind}`,
     body: htmlOf(body),
-    data: html`${(data?.() ?? []).map(([id, bytes]) => html`<script type="text/plain" id="${id}">${base64(bytes)}</script>\n`)}`,
+    data: html`${(data?.() ?? []).map(([id, bytes]) => html`<script type="text/plain" id="${id}">${bytes.toBase64()}</script>\n`)}`,
   };
   return template.replace(
     /<!--(title|kind|body|data)-->|\{\{(title|kind)\}\}/g,
@@ -36,14 +36,3 @@ export function renderSummary({ body }: Page): string {
 export function packData(header: object, columns: Readonly<Record<string, ArrayLike<number>>>): Uint8Array {
   return zlibSync(packColumns(header, columns), { level: 9 });
 }
-
-export function base64(bytes: Uint8Array): string {
-  const parts: string[] = [];
-  for (let at = 0; at < bytes.length; at += maxArguments) {
-    parts.push(Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + maxArguments)));
-  }
-  return btoa(parts.join(""));
-}
-
-/** Well below what a call can take. */
-const maxArguments = 8192;

@@ -14,12 +14,7 @@ export function readBlock<Header>(id: string): PackedColumns<Header> | null {
 
 export function blockBytes(id: string): Uint8Array | null {
   const text = document.getElementById(id)?.textContent;
-  return text ? unzlibSync(bytesOf(text)) : null;
-}
-
-function bytesOf(base64: string): Uint8Array<ArrayBuffer> {
-  // Browsers before 2025 have only the slow way.
-  return Uint8Array.fromBase64?.(base64) ?? Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+  return text ? unzlibSync(Uint8Array.fromBase64(text)) : null;
 }
 
 /** A recording, most of which is unpacked when one of its larger columns is read (`recordingBlocks` in report/html). */
