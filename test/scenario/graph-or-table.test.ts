@@ -1,7 +1,7 @@
 import { DirectedGraph } from "graphology";
 import { dijkstra } from "graphology-shortest-path";
 import { describe, expect, test } from "vitest";
-import fc from "../property.ts";
+import fc, { cases } from "../property.ts";
 import { measure, run } from "../running.ts";
 import { parse } from "./support.ts";
 
@@ -31,6 +31,21 @@ test.each([
   const { probes, measurements } = measure(scenario);
   run(scenario, { seed: 1, probes });
   expect(Math.max(...measurements().topology!.update!.arrivals.delay) / 1e6 / ms).toBeCloseTo(1, 1);
+});
+
+test("an edge list keeps every edge if some of its nodes are named by numbers", async () => {
+  const names = fc.shuffledSubarray(["web", "db", "New York", "eu-1", "7018", "3356", "12"], { minLength: 5 });
+  const choices = fc.array(fc.nat(), { minLength: 7, maxLength: 7 });
+  await fc.assert(
+    fc.property(names, choices, fc.constantFrom("", "from,to\n"), (nodes, picks, header) => {
+      const edges = nodes.slice(1).map((node, at) => [nodes[picks[at] % (at + 1)], node]);
+      const text = header + edges.map((ends, at) => (picks[at + 1] % 2 ? ends : ends.toReversed())).join("\n");
+      expect(
+        asGraph(text, "", "network.sites.latency=1ms", `cluster.nodes=${nodes.length}`).nodeNames.toSorted(),
+      ).toEqual(nodes.toSorted());
+    }),
+    { numRuns: cases(1000, 30) },
+  );
 });
 
 test("names with spaces between commas are not names with commas between spaces", () => {

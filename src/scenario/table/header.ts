@@ -28,13 +28,18 @@ export function findHeader(
   const below = (row: TableRow) => rows.slice(rows.indexOf(row) + 1);
   const worded = top.filter((row) => countFigures(row) === 0 && !isUnitRow(row));
   const numbers = top.find((row) => countFigures(row) > 1);
+  const firstEdge = top.find((row) => textsOf(row).some(isWord) && isEdge(row, sample));
+  const isAboveEdges = (row: TableRow) => firstEdge === undefined || row.line < firstEdge.line;
   const isAboveFigure = (text: string, index: number) =>
     (isWord(text) || (index === 0 && text === "")) && last !== undefined && isFigure(cellText(last, index));
   const guesses = worded.filter(
     (row) => widthOf([row]) > 1 && top.indexOf(row) <= top.indexOf(numbers ?? row) && textsOf(row).some(isAboveFigure),
   );
-  const named = guesses.findLast((row) => sideColumn(withCorner(row, below(row), false), below(row)) !== undefined);
+  const named = guesses
+    .filter((row) => row === top[0] || isAboveEdges(row))
+    .findLast((row) => sideColumn(withCorner(row, below(row), false), below(row)) !== undefined);
   const guess = guesses.findLast((row) => {
+    if (!isAboveEdges(row)) return false;
     // Above names, a row of words may be a pair that lacks its value, so titles must have fewer cells.
     const isAboveIds = isFigure(cellText(below(row)[0] ?? row, 0));
     return top.slice(0, top.indexOf(row)).every((title) => isAboveIds || countCells(title) < countCells(row));
@@ -43,11 +48,8 @@ export function findHeader(
     worded.filter((row) => !isPair(row, sample)),
     rate,
   );
-  return (
-    named ??
-    written ??
-    (mayBeNumbers && numbers && numbers !== rows.at(-1) && numbersColumns(numbers, below(numbers)) ? numbers : guess)
-  );
+  const mayNumber = mayBeNumbers && numbers && numbers !== rows.at(-1) && isAboveEdges(numbers);
+  return named ?? written ?? (mayNumber && numbersColumns(numbers, below(numbers)) ? numbers : guess);
 }
 
 function countFigures(row: TableRow): number {
@@ -65,6 +67,11 @@ function isPair(row: TableRow, rows: readonly TableRow[]): boolean {
   const isBetween = (cells: string[]) =>
     cells.join() !== line && cells.slice(0, 2).some((cell) => names.includes(cell));
   return !/^(?:,|from,|source,)/i.test(line) && rows.map(textsOf).some(isBetween);
+}
+
+/** Two names of which one recurs are an edge, even above nodes that are named by numbers. */
+function isEdge(row: TableRow, rows: readonly TableRow[]): boolean {
+  return widthOf([row]) === 2 && widthOf(rows.slice(-1)) === 2 && isPair(row, rows);
 }
 
 /** Whether a row of whole numbers names the columns below it. Up to two cells stand above the labels of the rows. */
@@ -91,6 +98,8 @@ function numbersColumns(row: TableRow, body: readonly TableRow[]): boolean {
 export function sideColumn(header: TableRow, body: readonly TableRow[]): number | undefined {
   const columnOf = nameFinder(textsOf(header));
   const width = header.fields.length;
+  // Two columns are pairs, whose names recur by nature, unless they are the matrix of one name.
+  if (width === 2 && body.length > 1) return undefined;
   const top = body.slice(0, sampleSize);
   const holdsWords = (index: number) => 2 * top.filter((row) => isWord(cellText(row, index))).length > top.length;
   // Row numbers or other details may stand before the names.
@@ -117,6 +126,7 @@ export function countTitles(rows: readonly TableRow[]): number {
   if (first === undefined || (top.length > 2 && top.every((row, index) => countFigures(row) === index))) return 0;
   const isTitle = (row: TableRow) =>
     isWord(cellText(row, 0)) &&
+    !isEdge(row, top) &&
     (!isWord(cellText(first, 0)) || widthOf([row]) === 1 || widthOf([row]) > widthOf([first]));
   return top.findIndex((row) => row === first || !isTitle(row));
 }
