@@ -13,6 +13,7 @@ import type { NetworkNode, NetworkNodeSettings } from "../../../src/node/grpc/ne
 import { paths } from "../../../src/node/grpc/paths.ts";
 import { defaultClientOptions, RpcClient } from "../../../src/node/grpc/rpc-client.ts";
 import { compressFrames } from "../../../src/node/grpc/snappy-frames.ts";
+import { collectGarbage } from "../../garbage.ts";
 import { descriptorOf, type LogLine, listeningNode, until } from "./support.ts";
 
 // What hostile peers try, and what it costs: a bounded amount of memory, and one line in the log for each.
@@ -157,13 +158,19 @@ describe("a hostile peer", () => {
     const stream = rawStream(node);
     stream.write(withHead(codec.encodeRequest(requestOf({})), false));
     await until(() => node.gossip.server.incoming.has(66));
-    const before = process.memoryUsage().arrayBuffers;
-    const publish = setInterval(() => node.gossip.addInfo("large", new Uint8Array(mebibyte), 0), 5);
+    const held = () => collectGarbage() ?? collectGarbage() ?? process.memoryUsage().arrayBuffers;
+    const before = held();
+    let published = 0;
+    const publish = setInterval(() => {
+      node.gossip.addInfo("large", new Uint8Array(mebibyte), 0);
+      published++;
+    }, 5);
     closing.push(() => clearInterval(publish));
+    await until(() => published >= 40);
+    expect(held() - before).toBeLessThan(20 * mebibyte);
     await until(() => warnings(lines).length > 0);
     clearInterval(publish);
     expect(warnings(lines)[0]).toMatchObject({ reason: "the peer has read nothing for 0.3 s" });
-    expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(100 * mebibyte);
     await stillServes(node);
   });
 
