@@ -43,7 +43,7 @@ async function counted(folder: string, args: readonly string[], limit = Number.P
   const createSimulator = async () => ({
     ...inner,
     summarize: counting(inner.summarize),
-    explain: counting(inner.explain),
+    ask: counting(inner.ask),
   });
   const outcome = await gossipsim(folder, [...args, "--allow-code"], {
     createSimulator,

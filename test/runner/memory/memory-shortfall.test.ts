@@ -24,7 +24,7 @@ describe("a run that needs several times the machine's memory", () => {
       started.push("run");
       throw new Error("not in this test");
     };
-    return { createSimulator: async () => ({ ...createInlineSimulator(), simulate: start, explain: start }) };
+    return { createSimulator: async () => ({ ...createInlineSimulator(), simulate: start, ask: start }) };
   };
 
   it.for(commands)("is refused by %s with its estimate", { tags: "slow" }, async (command) => {
@@ -54,7 +54,7 @@ describe("a run that needs several times the machine's memory", () => {
   ] as const)("gets a warning from %j", { tags: "slow" }, async ([[command, ...options], warning]) => {
     const fail = () => Promise.reject(new Error("not in this test"));
     const estimate = async () => ({ milliseconds: 1, found: "measured" }) as const;
-    const simulator = { ...createInlineSimulator(), estimate, explain: fail };
+    const simulator = { ...createInlineSimulator(), estimate, ask: fail };
     const folder = folderWith({ "small.yaml": text(50_000) });
     const { out, err } = await gossipsim(folder, [command, "small.yaml", ...options], {
       createSimulator: async () => simulator,

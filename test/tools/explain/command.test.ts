@@ -124,11 +124,11 @@ test.each([
   ],
 ])("explain --metric takes few runs if %s", { tags: "slow" }, async (_, metric, settings, runs, text) => {
   const inner = createInlineSimulator();
-  const simulator = { ...inner, explain: vi.fn(inner.explain), simulate: vi.fn(inner.simulate) };
+  const simulator = { ...inner, ask: vi.fn(inner.ask), simulate: vi.fn(inner.simulate) };
   const args = ["explain", "four.yaml", "--metric", metric, ...settings.flatMap((one) => ["--set", one])];
   const { out } = await gossipsim(folderWith({ "four.yaml": scenario }), args, {
     createSimulator: async () => simulator,
   });
   expect(out).toMatch(text);
-  expect(simulator.explain.mock.calls.length + simulator.simulate.mock.calls.length).toBe(runs);
+  expect(simulator.ask.mock.calls.length + simulator.simulate.mock.calls.length).toBe(runs);
 });
