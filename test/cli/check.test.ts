@@ -308,3 +308,15 @@ test.each(["min", "max"])(
     await expect(assertScenario(join(folder, "tiny.yaml"))).rejects.toThrow(new RegExp(`--seed ${seed}\\b`));
   },
 );
+
+test("the footnote on a fault that met no update names no section of the table", { tags: "slow" }, async () => {
+  const folder = folderWith({
+    "a.yaml": `version: 2
+nodes: 3
+network: { latency: 1 ms }
+workload: [{ key: config, size: 100 B }]
+faults: [{ crash: all, at: 20 s, restart: 2 s }]`,
+  });
+  const { out } = await gossipsim(folder, ["check", "a.yaml", "--no-baselines", "--no-html"]);
+  expect(out).toContain("no update met the fault, so");
+});
