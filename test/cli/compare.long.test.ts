@@ -256,3 +256,14 @@ describe("mistakes", () => {
     );
   });
 });
+
+test("the metrics that differ include no node's id", async () => {
+  const folder = folderWith({
+    "a.yaml": "version: 2\nnodes: 6\nnetwork: { latency: 1 ms }\nworkload: [{ key: k, size: 9 B }]",
+  });
+  await gossipsim(folder, ["compare", "a.yaml", "--vary", "cluster.overlay=line,star", "--seed", "1", "--no-charts"]);
+  const [name] = readdirSync(join(folder, "reports"));
+  const summary = read(folder, `reports/${name}/summary.md`);
+  expect(summary).toContain("`bytes.busiestNodeWirePerUpdate`");
+  expect(summary).not.toMatch(/busiestNode(OfUpdates)?`/);
+});
