@@ -79,7 +79,9 @@ function convergenceProblems(scenario: Scenario, end: string): string[] {
   if (cluster.nodes.some(({ cluster }) => cluster > 1)) problems.push("there are several clusters");
   if (from === Number.POSITIVE_INFINITY) problems.push("a fault never ends");
   else if (from > duration)
-    problems.push(`the cluster may take until ${formatDuration(from)}, and the run ends at ${end}`);
+    problems.push(
+      `the cluster may take until ${formatDuration(from)}, and the run ends at ${end}; raise duration, or write "hold"`,
+    );
   return problems;
 }
 
