@@ -24,6 +24,12 @@ test("random histories meet expect.invariants, with every message encoded", { ti
   await fc.assert(property, { numRuns: Math.ceil(count / 25) });
 });
 
+test("the registries end up right after a restart whose process has the hash of the previous one", () => {
+  const faults = [{ kind: "partition", at: 161, span: 322, node: 0, side: 0 }];
+  const cluster = { nodes: 3, seed: 141, variant: "shipped", seeds: 1, lateStart: 0, endsWithRollingRestart: true };
+  expect(problemsOf({ ...cluster, writes: [], faults, registers: true } as never)).toEqual([]);
+});
+
 test("a value that was adopted during a partition of hours does not return to the side that replaced it", () => {
   withOlderRecords();
   const writes = [
