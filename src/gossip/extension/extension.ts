@@ -87,6 +87,8 @@ export interface ExtensionHooks {
  * nodes work with all others. A simulated CockroachDB node has none.
  */
 export class Extension {
+  /** As `ExtensionSettings.life`. */
+  readonly life: number;
   hooks: ExtensionHooks | null = null;
   /** Null for a node that imitates CockroachDB. */
   pacing: Pacing | null = null;
@@ -97,6 +99,10 @@ export class Extension {
   phase: "empty" | "catching up" | "complete" | "leaving" = "empty";
   /** When a part of a split delta last came or left, as `Environment.elapsed`. */
   transferredAt = Number.NEGATIVE_INFINITY;
+
+  constructor(life: number) {
+    this.life = life;
+  }
 
   isLinked(peerId: number): boolean {
     for (const link of this.links) if (link.peerId === peerId) return true;

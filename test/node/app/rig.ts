@@ -1,5 +1,6 @@
 import { vi } from "vitest";
 import type { Neighbour } from "../../../src/gossip/extension/extension.ts";
+import { stampOfLife } from "../../../src/gossip/extension/life.ts";
 import type { Info, InfoFields } from "../../../src/gossip/info.ts";
 import { encodeValue } from "../../../src/gossip/wire/checksum.ts";
 import { memberKey } from "../../../src/node/app/keys.ts";
@@ -98,14 +99,19 @@ export class Rig implements NodeParts {
   }
 
   receiveRecord(id: number, record: Partial<MemberRecord> = {}, fields: Parameters<Rig["receive"]>[2] = {}): void {
-    this.receive(memberKey(id), encodeMemberRecord({ ...recordOf(id), ...record }), { nodeId: id, ...fields });
+    const data = encodeMemberRecord({ ...recordOf(id), ...record });
+    this.receive(memberKey(id), data, {
+      nodeId: id,
+      originStamp: stampOfLife((fields.time ?? this.now) + 1, 0),
+      ...fields,
+    });
   }
 
   /** Fills the roster, from each member's parent. */
   withMembers(parents: Record<number, number | null>): this {
     for (const [name, parent] of Object.entries(parents)) {
       const id = Number(name);
-      if (id !== this.platform.id) this.roster.add(id, recordOf(id));
+      if (id !== this.platform.id) this.roster.add(id, recordOf(id), 0);
       this.roster.graph.set(id, parent);
     }
     return this;

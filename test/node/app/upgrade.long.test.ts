@@ -24,6 +24,7 @@ class MixedCluster {
   readonly #crashed = new Set<string>();
   readonly #problems: string[] = [];
   #writes = 0;
+  oldHasEphemerals = false;
 
   async start(slot: number, version: typeof Gossip, options: StartOptions): Promise<void> {
     // So few links to a node that the versions have to relay and forward for each other.
@@ -37,7 +38,7 @@ class MixedCluster {
     await node.ready();
     expect(node.getInfos(""), `values of ${slot} at ready()`).toEqual(this.#values);
     this.#write(node);
-    if (version === Gossip) {
+    if (version === Gossip || this.oldHasEphemerals) {
       this.#values.set(`service:${slot}`, selfOf(node));
       node.addInfo(`service:${slot}`, selfOf(node), { ephemeral: true });
     }
@@ -109,6 +110,7 @@ describe.runIf(isRelease || releases.every(hasCommit)).each(releases)("with real
     { title: "an unnamed cluster with new addresses, root last", isShared: false, order: slots.toReversed() },
   ])("a rolling upgrade and back: $title", async ({ isShared, order }, { onTestFinished }) => {
     const cluster = new MixedCluster();
+    cluster.oldHasEphemerals = release === "2ff8eddb";
     onTestFinished(async () => void (await Promise.all([...cluster.nodes.values()].map(crash))));
     // Linux has many loopback addresses, so no other test takes a port while its node is down.
     const host = process.platform === "linux" ? `127.0.3.${isShared ? 1 : 2}` : "127.0.0.1";

@@ -1,5 +1,4 @@
 import type { GossipNode, Member } from "../../../src/node/app/interface.ts";
-import { ownerOf } from "../../../src/node/app/store/ownership.ts";
 
 /** Times are milliseconds. Each write's value is its index. */
 interface Write {
@@ -22,12 +21,7 @@ type WriteRequest = { key: string; ttl: number | null; size?: number; lead?: num
 const registry = "service:";
 const nameOf = ({ id, startedAt }: Member) => `${id} since ${startedAt}`;
 const selfOf = (node: GossipNode) => nameOf(node.members().find(({ id }) => id === node.id)!);
-
-/** As the manual's limits say, two processes of one id pass for the same if their 20-bit hashes are equal. */
-function lists(node: GossipNode, name: string): boolean {
-  const [id, startedAt] = name.split(" since ").map(Number);
-  return node.members().some((member) => ownerOf(member) === ownerOf({ ...member, id, startedAt }));
-}
+const lists = (node: GossipNode, name: string) => node.members().map(nameOf).includes(name);
 
 /**
  * The contract as a reference model: a last-write-wins register for each key. It knows only what applications see, and

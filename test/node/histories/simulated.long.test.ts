@@ -1,4 +1,6 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { Ephemerals } from "../../../src/node/app/store/ephemerals.ts";
+import { ownerOf } from "../../../src/node/app/store/ownership.ts";
 import fc from "../../property.ts";
 import { isRelease } from "../../tier.ts";
 import { withOlderRecords } from "../app/older-records.ts";
@@ -24,10 +26,15 @@ test("random histories meet expect.invariants, with every message encoded", { ti
   await fc.assert(property, { numRuns: Math.ceil(count / 25) });
 });
 
-test("the registries end up right after a restart whose process has the hash of the previous one", () => {
+test("a process with the hash of the previous one is not taken for it", () => {
+  const seen = vi.spyOn(Ephemerals.prototype, "memberChanged");
+  onTestFinished(() => seen.mockRestore());
   const faults = [{ kind: "partition", at: 161, span: 322, node: 0, side: 0 }];
   const cluster = { nodes: 3, seed: 141, variant: "shipped", seeds: 1, lateStart: 0, endsWithRollingRestart: true };
   expect(problemsOf({ ...cluster, writes: [], faults, registers: true } as never)).toEqual([]);
+  const processes = new Map(seen.mock.calls.filter(([{ id }]) => id === 1).map(([each]) => [each.startedAt, each]));
+  const [first, second] = processes.values().map(ownerOf);
+  expect(second).toBe(first);
 });
 
 test("a value that was adopted during a partition of hours does not return to the side that replaced it", () => {

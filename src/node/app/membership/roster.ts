@@ -1,6 +1,7 @@
 import type { Member, NodeEvents } from "../interface.ts";
 import type { MemberRecord } from "../member-record.ts";
 import type { Platform } from "../platform.ts";
+import type { Life } from "../store/ephemeral-view.ts";
 import { unixTimeOf } from "../time.ts";
 import { WatchGraph } from "./watch-graph.ts";
 
@@ -14,6 +15,7 @@ export class Roster {
   readonly #events: Pick<NodeEvents, "join" | "leave">;
   readonly #others = new Map<number, Member>();
   readonly #legacy = new Set<number>();
+  readonly #lives = new Map<number, Life>();
 
   constructor(platform: Platform, events: Pick<NodeEvents, "join" | "leave">) {
     this.#platform = platform;
@@ -51,6 +53,10 @@ export class Roster {
     return this.#legacy.has(id);
   }
 
+  lifeOf(id: number): Life {
+    return this.#lives.get(id) ?? null;
+  }
+
   others(): Member[] {
     return [...this.#others.values()];
   }
@@ -60,10 +66,11 @@ export class Roster {
     return this.others().filter(({ id }) => id < this.#platform.id && id !== except).length;
   }
 
-  add(id: number, { address, startedAt, foundedAt }: MemberRecord): void {
+  add(id: number, { address, startedAt, foundedAt }: MemberRecord, life: Life): void {
     const member = Object.freeze({ id, address, startedAt });
     if (foundedAt === null) this.#legacy.add(id);
     this.#others.set(id, member);
+    this.#lives.set(id, life);
     this.#events.join(member);
   }
 
@@ -71,6 +78,7 @@ export class Roster {
     const member = this.#others.get(id);
     this.#others.delete(id);
     this.#legacy.delete(id);
+    this.#lives.delete(id);
     if (member !== undefined) this.#events.leave(member, reason);
     // Afterwards, since the successor of a root depends on its edges.
     this.graph.delete(id);

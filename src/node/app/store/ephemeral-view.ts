@@ -1,13 +1,20 @@
+import { lifeOf } from "../../../gossip/extension/life.ts";
+import { Info } from "../../../gossip/info.ts";
 import { later, never, type Stamp } from "../../../gossip/stamp.ts";
 import { hasData } from "../../../gossip/wire/checksum.ts";
 import type { Platform } from "../platform.ts";
 import { timeBetween } from "../time.ts";
 import { type KeyVersion, writeSpacing } from "./expiries.ts";
-import { parseOwnership } from "./ownership.ts";
+import { isOfId, parseOwnership } from "./ownership.ts";
+import type { Provenance } from "./provenance.ts";
+
+/** As `lifeOf`, for a process or for what it has published. Null if it is unknown, which fits any other. */
+export type Life = number | null;
 
 interface Entry {
   readonly version: KeyVersion;
   readonly owner: number;
+  readonly life: Life;
   /** When this node will have held it for its ttl, as `Platform.elapsed`. */
   readonly endsAt: number;
 }
@@ -18,33 +25,38 @@ const restoreTicks = 24;
 /**
  * Decides which ephemeral values a node's application sees: those whose owner is a member.
  *
+ * An owner has only 20 bits to tell the processes of one id apart, so the value's life must be the member's too.
+ *
  * When a partition heals, tombstones arrive from the side that took the owner for dead. The owner will restore its
  * values (ephemerals.ts), so nodes that never lost it go on reading them meanwhile.
  */
 export class EphemeralView {
-  /** As `ownerOf`, this node included. */
-  readonly members = new Set<number>();
+  /** By `ownerOf`, this node included. */
+  readonly members = new Map<number, Life>();
   readonly #platform: Platform;
+  readonly #originalOf: (info: Info) => Provenance;
   readonly #entries = new Map<string, Entry>();
   readonly #keysByOwner = new Map<number, Set<string>>();
   /** By key: for how many more ticks a retracted value is read. */
   readonly #retracted = new Map<string, number>();
 
-  constructor(platform: Platform) {
+  constructor(platform: Platform, originalOf: (info: Info) => Provenance) {
     this.#platform = platform;
+    this.#originalOf = originalOf;
   }
 
   /** What to read for a key with this newest version. */
   read(key: string, newest: KeyVersion): KeyVersion | undefined {
     const entry = this.#entryOf(key, newest);
-    if (entry === undefined) return this.isAbandoned(newest) ? undefined : newest;
-    return this.members.has(entry.owner) && entry.endsAt > this.#platform.elapsed() ? entry.version : undefined;
+    if (entry === undefined) return this.isAbandoned(key, newest) ? undefined : newest;
+    return this.#isOfMember(entry) && entry.endsAt > this.#platform.elapsed() ? entry.version : undefined;
   }
 
   /** Whether it is an ephemeral value whose owner is not a member. */
-  isAbandoned({ value, ttlStamp }: KeyVersion): boolean {
-    const ownership = parseOwnership(ttlStamp);
-    return ownership !== null && hasData(value.bytes) && !this.members.has(ownership.owner);
+  isAbandoned(key: string, version: KeyVersion): boolean {
+    const owner = parseOwnership(version.ttlStamp)?.owner;
+    if (owner === undefined || !hasData(version.value.bytes)) return false;
+    return !this.#isOfMember(this.#entryOf(key, version) ?? { owner, life: this.#lifeOf(version, owner) });
   }
 
   /** When a value of any kind expires, by this node's wall clock. */
@@ -70,7 +82,7 @@ export class EphemeralView {
   /** The key has a new version of any kind. */
   update(key: string, version: KeyVersion): void {
     const [known, isEmpty] = [this.#entryOf(key, version), !hasData(version.value.bytes)];
-    if (isEmpty && known !== undefined && this.members.has(known.owner)) {
+    if (isEmpty && known !== undefined && this.#isOfMember(known)) {
       this.#retracted.set(key, restoreTicks);
       return;
     }
@@ -79,7 +91,7 @@ export class EphemeralView {
     if (ownership === null) return;
     const { owner, ttl } = ownership;
     const endsAt = known?.endsAt ?? (ttl === 0 ? never : this.#platform.elapsed() + ttl);
-    this.#entries.set(key, { version, owner, endsAt });
+    this.#entries.set(key, { version, owner, life: known?.life ?? this.#lifeOf(version, owner), endsAt });
     this.#keysByOwner.set(owner, (this.#keysByOwner.get(owner) ?? new Set<string>()).add(key));
   }
 
@@ -88,11 +100,23 @@ export class EphemeralView {
     const keys: string[] = [];
     for (const [key, ticks] of this.#retracted) {
       const entry = this.#entries.get(key);
-      if (ticks > 0 && entry !== undefined && this.members.has(entry.owner)) this.#retracted.set(key, ticks - 1);
+      if (ticks > 0 && entry !== undefined && this.#isOfMember(entry)) this.#retracted.set(key, ticks - 1);
       else keys.push(key);
     }
     for (const key of keys) this.#forget(key);
     return keys;
+  }
+
+  #isOfMember({ owner, life }: Pick<Entry, "owner" | "life">): boolean {
+    const listed = this.members.get(owner);
+    return listed !== undefined && (listed === life || listed === null || life === null);
+  }
+
+  /** A version that is no info is this process's own write. A republished one has its life from its provenance. */
+  #lifeOf(version: KeyVersion, owner: number): Life {
+    if (!(version instanceof Info)) return null;
+    const { nodeId, originStamp } = this.#originalOf(version);
+    return isOfId(owner, nodeId) ? lifeOf(originStamp) : null;
   }
 
   #forget(key: string): void {

@@ -7,7 +7,7 @@ import type { NodeParts } from "../parts.ts";
 import { coverage } from "../repairs.ts";
 import { stemsFrom } from "./ephemeral-view.ts";
 import { type KeyVersion, writeSpacing } from "./expiries.ts";
-import { encodeOwnership, haveSameId, ownerOf, parseOwnership } from "./ownership.ts";
+import { encodeOwnership, isOfId, ownerOf, parseOwnership } from "./ownership.ts";
 
 interface OwnValue {
   version: KeyVersion;
@@ -41,7 +41,7 @@ export class Ephemerals {
       changed(key);
     };
     this.#self = ownerOf(parts.roster.self);
-    parts.replica.ephemeral.members.add(this.#self);
+    parts.replica.ephemeral.members.set(this.#self, parts.extension.life);
   }
 
   /** `ttl` 0 is for as long as this node is a member. */
@@ -62,7 +62,7 @@ export class Ephemerals {
   memberChanged(member: Member, isMember: boolean, announce: () => void): void {
     const { ephemeral } = this.#parts.replica;
     const owner = ownerOf(member);
-    if (isMember) ephemeral.members.add(owner);
+    if (isMember) ephemeral.members.set(owner, this.#parts.roster.lifeOf(member.id));
     else ephemeral.members.delete(owner);
     announce();
     for (const key of ephemeral.keysOf(owner)) this.#changed(key);
@@ -71,7 +71,7 @@ export class Ephemerals {
   arrived(info: Info): void {
     const own = this.#own.get(info.key);
     if (own === undefined) {
-      // A copy of a value that has ended would otherwise show for as long as this process lives.
+      // A copy of a value that has ended would otherwise stay for as long as this process lives.
       if (!info.isEmpty && parseOwnership(info.ttlStamp)?.owner === this.#self) this.#end(info.key, info);
     } else if (info.value.time >= own.version.value.time) {
       this.#replaced(own, info);
@@ -124,7 +124,7 @@ export class Ephemerals {
 
   #isOfEarlierProcess({ ttlStamp }: Info): boolean {
     const owner = parseOwnership(ttlStamp)?.owner;
-    if (owner === undefined || !haveSameId(owner, this.#self)) return false;
+    if (owner === undefined || !isOfId(owner, this.#parts.platform.id)) return false;
     return owner === this.#self || !this.#parts.replica.ephemeral.members.has(owner);
   }
 
@@ -151,7 +151,7 @@ export class Ephemerals {
     const { replica } = this.#parts;
     for (const key of owners.flatMap((owner) => replica.ephemeral.keysOf(owner)).slice(0, limit)) {
       const info = replica.stored(key);
-      if (info === undefined || !replica.ephemeral.isAbandoned(info)) continue;
+      if (info === undefined || !replica.ephemeral.isAbandoned(key, info)) continue;
       coverage.mark?.("collection");
       replica.retract(info);
     }

@@ -29,8 +29,8 @@ export function ownerOf({ id, startedAt, address }: Member): number {
   return (id % two20) * two20 + (keyHash(`${id} ${startedAt} ${address}`) % two20);
 }
 
-export function haveSameId(owner: number, other: number): boolean {
-  return Math.floor(owner / two20) === Math.floor(other / two20);
+export function isOfId(owner: number, id: number): boolean {
+  return Math.floor(owner / two20) === id % two20;
 }
 
 /**

@@ -188,6 +188,12 @@ test.each([
   expect(rig.wait(4) ?? detector.isChallenged(2)).toBe(isSuspected);
 });
 
+test("a record with the stamps of another life is another member, even with the same start", () => {
+  const { rig } = setUp();
+  rig.receiveRecord(2, {}, { originStamp: stampOfLife(rig.now + 1, 5) });
+  expect([rig.leaves, rig.roster.lifeOf(2)]).toEqual([["2 failed"], 5]);
+});
+
 test("a record from another address is another member, and the oldest founding time counts", () => {
   const { rig } = setUp();
   rig.receiveRecord(2, { address: "moved:1", foundedAt: 7 });

@@ -1,9 +1,11 @@
 import { describe, expect, onTestFinished, test } from "vitest";
+import { lifeOf } from "../../../../src/gossip/extension/life.ts";
 import { nanosecondsSince1970 } from "../../../../src/gossip/stamp.ts";
 import { Simulation } from "../../../../src/index.ts";
 import type { App } from "../../../../src/node/app/interface.ts";
 import { Ephemerals } from "../../../../src/node/app/store/ephemerals.ts";
 import { encodeOwnership, ownerOf, parseOwnership } from "../../../../src/node/app/store/ownership.ts";
+import { encodeProvenance, provenanceKey } from "../../../../src/node/app/store/provenance.ts";
 import fc from "../../../property.ts";
 import { repairsDuring } from "../../histories/coverage.ts";
 import { empty, Rig, text } from "../rig.ts";
@@ -170,6 +172,44 @@ describe("one node", () => {
     ephemerals.memberChanged({ ...member(9), startedAt: 2 }, true, () => {});
     rig.receive("k", text("v"), ownedBy(9));
     expect(reads()).toBe(false);
+  });
+
+  describe("beside a process with the same hash", () => {
+    const [earlier, listed] = [4096 + 1, 2 * 4096 + 2];
+    function listing() {
+      const made = node();
+      made.rig.roster.add(9, { ...member(9), foundedAt: 1 }, lifeOf(listed));
+      made.list(true);
+      return made;
+    }
+
+    test("reads only what the listed one has published", () => {
+      const { rig, reads } = listing();
+      rig.receive("k", text("old"), { ...ownedBy(9), nodeId: 9, originStamp: earlier });
+      expect(reads()).toBe(false);
+      rig.receive("k", text("new"), { ...ownedBy(9), nodeId: 9, originStamp: listed });
+      expect(reads()).toBe(true);
+    });
+
+    test.for([
+      [earlier, false],
+      [listed, true],
+    ])("takes the first publisher of a republished value from its provenance: %i", ([originStamp, isRead]) => {
+      const { rig, reads } = listing();
+      const time = rig.now;
+      rig.receive(provenanceKey("k"), encodeProvenance({ key: "k", nodeId: 9, originStamp, time }));
+      rig.receive("k", text("v"), { ...ownedBy(9), time });
+      expect(reads()).toBe(isRead);
+    });
+
+    test("does not take that one's values for its own", () => {
+      const { rig, reads } = node();
+      rig.onArrival = () => {};
+      const ttlStamp = encodeOwnership({ owner: ownerOf(rig.roster.self), ttl: 0 });
+      rig.receive("k", text("old"), { ttlStamp, nodeId: 1, originStamp: earlier });
+      expect(rig.replica.stored("k")?.isEmpty).toBe(false);
+      expect(reads()).toBe(false);
+    });
   });
 
   test.for([
