@@ -34,7 +34,7 @@ test.each([
 });
 
 test("an edge list keeps every edge if some of its nodes are named by numbers", async () => {
-  const names = fc.shuffledSubarray(["web", "db", "New York", "eu-1", "7018", "3356", "12"], { minLength: 5 });
+  const names = fc.shuffledSubarray(["web", "db", "New York", "eu-1", "7018", "3356", "12"], { minLength: 3 });
   const choices = fc.array(fc.nat(), { minLength: 7, maxLength: 7 });
   await fc.assert(
     fc.property(names, choices, fc.constantFrom("", "from,to\n"), (nodes, picks, header) => {
@@ -46,6 +46,38 @@ test("an edge list keeps every edge if some of its nodes are named by numbers", 
     }),
     { numRuns: cases(1000, 30) },
   );
+});
+
+describe("as pandas 1.5 writes it", () => {
+  test.each([
+    [";node1;node2\n0;Oslo;Sao Paulo\n1;Oslo;Lima\n", ["Oslo", "Sao Paulo", "Lima"]],
+    [",web,12,db\nweb,0,1,0\n12,1,0,1\ndb,0,1,0\n", ["web", "12", "db"]],
+    [
+      "       from         to\n  East US 2   UK South\nWest Europe  East US 2",
+      ["East US 2", "UK South", "West Europe"],
+    ],
+    ['[{"Source":"a","Target":"b"},{"Source":"b","Target":"c"}]', ["a", "b", "c"]],
+    ['{"from":{"0":"a","1":"b"},"to":{"0":"b","1":"c"}}', ["a", "b", "c"]],
+  ])("the graph %j has two edges among %j", (text, names) => {
+    const { nodeNames, cluster } = asGraph(text, "", "network.sites.latency=1ms");
+    expect([nodeNames.toSorted(), cluster.overlay.connections.length]).toEqual([names.toSorted(), 2]);
+  });
+
+  test.each([
+    [",0,1,2\n0,1,2,178\n1,1,3,38\n2,2,3,220\n"],
+    [",web,12,db\nweb,0,178,38\n12,178,0,220\ndb,38,220,0\n"],
+    ["East US 2,East US,Central US\n0,178,38\n178,0,220\n38,220,0\n"],
+    ["     from          to  rtt\nEast US 2    UK South  178\nEast US 2 West Europe   38\n UK South West Europe  220"],
+    ['{"a":{"0":"p","1":"p","2":"q"},"b":{"0":"q","1":"r","2":"r"},"ms":{"0":178,"1":38,"2":220}}'],
+  ])("the table %j has three sites", (text) => {
+    const { sites, latency } = asTable(text).network;
+    expect([sites.length, latency[1], latency[2], latency[5]]).toEqual([3, 89e6, 19e6, 110e6]);
+  });
+
+  test("a frame of numbers in JSON does not take its row numbers for sites", () => {
+    const text = '{"a":{"0":1,"1":1,"2":2},"b":{"0":2,"1":3,"2":3},"ms":{"0":178,"1":38,"2":220}}';
+    expect(() => asTable(text)).toThrow(/expected latencies such as/);
+  });
 });
 
 test("names with spaces between commas are not names with commas between spaces", () => {

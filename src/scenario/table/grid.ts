@@ -3,6 +3,7 @@ import { nameFinder } from "../spelling.ts";
 import { isFigure, isWholeNumber, isWord } from "./cell-kinds.ts";
 import { countTitles, findHeader, sideColumn } from "./header.ts";
 import { cellText, commentsAbove, readRows, type TableRow, textsOf, widthOf } from "./rows.ts";
+import { withTabs } from "./separator.ts";
 import type { Separator } from "./split-line.ts";
 import { isBodyRow, isUnitRow, openTable, refuseLongRow, type Vocabulary, withCorner } from "./table.ts";
 
@@ -29,7 +30,8 @@ export interface GridKind extends Vocabulary {
 }
 
 /** Throws `ScenarioError`. */
-export function readGrid(source: NamedFile, kind: GridKind): Grid {
+export function readGrid({ file, text }: NamedFile, kind: GridKind): Grid {
+  const source = { file, text: withTabs(text) };
   const { separator, top, commented } = openTable(source, kind);
   const isCommented = kind.header === undefined && commented?.fields.length === top[0]?.fields.length;
   const rows = commented && isCommented ? [commented] : [];
@@ -39,16 +41,16 @@ export function readGrid(source: NamedFile, kind: GridKind): Grid {
   }
   const grid = gridOfRows(rows, separator, kind);
   // A note below a Markdown table may state its unit.
-  const below = separator === "|" ? [source.text.slice(source.text.lastIndexOf("|") + 1)] : [];
-  return { ...grid, titles: [...commentsAbove(source.text).map(({ text }) => text), ...grid.titles, ...below] };
+  const below = separator === "|" ? [text.slice(text.lastIndexOf("|") + 1)] : [];
+  return { ...grid, titles: [...commentsAbove(text).map((comment) => comment.text), ...grid.titles, ...below] };
 }
 
 /** Sorts rows into titles, header and body. */
 export function gridOfRows(written: readonly TableRow[], separator: Separator, kind: GridKind): Grid {
   const rows = withPlainHeader(withoutMargin(written), kind);
   const stated = kind.header === true ? rows[0] : undefined;
-  const found = typeof kind.header === "boolean" ? stated : findHeader(rows, separator, kind.rate, !kind.header);
-  const start = found ? rows.indexOf(found) : kind.header === false ? 0 : countTitles(rows);
+  const found = typeof kind.header === "boolean" ? stated : findHeader(rows, separator, kind, !kind.header);
+  const start = found ? rows.indexOf(found) : kind.header === false ? 0 : countTitles(rows, kind);
   const titles = rows.slice(0, start).map((row) => textsOf(row).join(" "));
   const columnOf = nameFinder(found ? textsOf(found) : []);
   const isNamed = (row: TableRow) => cellText(row, 0) !== "" && columnOf(cellText(row, 0)) >= 0;

@@ -13,13 +13,13 @@ import { isUnitRow, type Vocabulary, withCorner, writtenHeader } from "./table.t
 export function findHeader(
   rows: readonly TableRow[],
   separator: Separator,
-  rate: Vocabulary["rate"],
+  { rate, hasEdges }: Vocabulary,
   mayBeNumbers: boolean,
 ): TableRow | undefined {
   const sample = rows.slice(0, sampleSize);
   const last = sample.findLast((row) => countFigures(row) > 0);
   // Between spaces a title has cells too: more than any header of the rows below could have.
-  const top = sample.filter(
+  const top = (hasEdges ? aboveEdges(sample) : sample).filter(
     (row) =>
       separator !== " " ||
       widthOf([row]) <=
@@ -28,18 +28,17 @@ export function findHeader(
   const below = (row: TableRow) => rows.slice(rows.indexOf(row) + 1);
   const worded = top.filter((row) => countFigures(row) === 0 && !isUnitRow(row));
   const numbers = top.find((row) => countFigures(row) > 1);
-  const firstEdge = top.find((row) => textsOf(row).some(isWord) && isEdge(row, sample));
-  const isAboveEdges = (row: TableRow) => firstEdge === undefined || row.line < firstEdge.line;
   const isAboveFigure = (text: string, index: number) =>
     (isWord(text) || (index === 0 && text === "")) && last !== undefined && isFigure(cellText(last, index));
   const guesses = worded.filter(
     (row) => widthOf([row]) > 1 && top.indexOf(row) <= top.indexOf(numbers ?? row) && textsOf(row).some(isAboveFigure),
   );
-  const named = guesses
-    .filter((row) => row === top[0] || isAboveEdges(row))
-    .findLast((row) => sideColumn(withCorner(row, below(row), false), below(row)) !== undefined);
+  // Some of a matrix's names may be numbers.
+  const mixed = top.find((row) => countFigures(row) > 0);
+  const named = [...(mixed && namesRows(mixed, below(mixed)) ? [mixed] : []), ...guesses].findLast(
+    (row) => sideColumn(withCorner(row, below(row), false), below(row)) !== undefined,
+  );
   const guess = guesses.findLast((row) => {
-    if (!isAboveEdges(row)) return false;
     // Above names, a row of words may be a pair that lacks its value, so titles must have fewer cells.
     const isAboveIds = isFigure(cellText(below(row)[0] ?? row, 0));
     return top.slice(0, top.indexOf(row)).every((title) => isAboveIds || countCells(title) < countCells(row));
@@ -48,7 +47,7 @@ export function findHeader(
     worded.filter((row) => !isPair(row, sample)),
     rate,
   );
-  const mayNumber = mayBeNumbers && numbers && numbers !== rows.at(-1) && isAboveEdges(numbers);
+  const mayNumber = mayBeNumbers && numbers && numbers !== rows.at(-1);
   return named ?? written ?? (mayNumber && numbersColumns(numbers, below(numbers)) ? numbers : guess);
 }
 
@@ -69,9 +68,18 @@ function isPair(row: TableRow, rows: readonly TableRow[]): boolean {
   return !/^(?:,|from,|source,)/i.test(line) && rows.map(textsOf).some(isBetween);
 }
 
-/** Two names of which one recurs are an edge, even above nodes that are named by numbers. */
-function isEdge(row: TableRow, rows: readonly TableRow[]): boolean {
-  return widthOf([row]) === 2 && widthOf(rows.slice(-1)) === 2 && isPair(row, rows);
+/** The rows that may be titles or a header. In a list of pairs they end at the first one with a name that recurs. */
+function aboveEdges(rows: readonly TableRow[]): readonly TableRow[] {
+  const isEdge = (row: TableRow) => widthOf([row]) === 2 && textsOf(row).some(isWord) && isPair(row, rows);
+  const first = widthOf(rows.slice(-1)) === 2 ? rows.findIndex(isEdge) : -1;
+  return first < 0 ? rows : rows.slice(0, first);
+}
+
+/** Whether a row ends with the first cells of all rows below it, some of which are words. */
+function namesRows(row: TableRow, body: readonly TableRow[]): boolean {
+  const names = textsOf(row).slice(-body.length);
+  const isLabel = (each: TableRow) => names.includes(cellText(each, 0)) && each.fields.length === body.length + 1;
+  return body.length > 1 && names.some(isWord) && body.every(isLabel);
 }
 
 /** Whether a row of whole numbers names the columns below it. Up to two cells stand above the labels of the rows. */
@@ -117,7 +125,7 @@ export function sideColumn(header: TableRow, body: readonly TableRow[]): number 
 }
 
 /** The rows of words above a table without a header. A row of a triangle, or an edge without its weight, is none. */
-export function countTitles(rows: readonly TableRow[]): number {
+export function countTitles(rows: readonly TableRow[], { hasEdges }: Vocabulary): number {
   const top = rows.slice(0, sampleSize);
   // Data sets begin with the number of their rows.
   if (rows.length > 2 && rows[0] && textsOf(rows[0]).join() === `${rows.length - 1}` && widthOf(top.slice(1, 2)) > 1)
@@ -126,7 +134,7 @@ export function countTitles(rows: readonly TableRow[]): number {
   if (first === undefined || (top.length > 2 && top.every((row, index) => countFigures(row) === index))) return 0;
   const isTitle = (row: TableRow) =>
     isWord(cellText(row, 0)) &&
-    !isEdge(row, top) &&
     (!isWord(cellText(first, 0)) || widthOf([row]) === 1 || widthOf([row]) > widthOf([first]));
-  return top.findIndex((row) => row === first || !isTitle(row));
+  const count = top.findIndex((row) => row === first || !isTitle(row));
+  return hasEdges ? Math.min(count, aboveEdges(top).length) : count;
 }

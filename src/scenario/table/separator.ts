@@ -63,3 +63,20 @@ function isAligned(rows: readonly Cells[]): boolean {
     rows.some((cells) => cells.length > 2 && cells.some(hasSpace))
   );
 }
+
+/**
+ * Puts tabs between columns that end where their headings do, if some cell has a space of its own. pandas prints a
+ * frame without its index that way, with as little as one space between columns. Other text stays as it is.
+ */
+export function withTabs(text: string): string {
+  const header = /^.*/.exec(text)?.[0] ?? "";
+  if (/[\t,;|#"]/.test(header)) return text;
+  const gaps = Array.from(header.matchAll(/(?<=\S) (?= *\S)/g), ({ index }) => index);
+  const lines = text.trimEnd().split(/\r?\n/);
+  const isAligned = (line: string) =>
+    line.length === header.length && gaps.every((at) => /^\S $/.test(line.slice(at - 1, at + 1)));
+  if (gaps.length === 0 || !lines.every(isAligned)) return text;
+  const cut = lines.map((line) => line.replace(/ /g, (space, at) => (gaps.includes(at) ? "\t" : space))).join("\n");
+  // Two spaces within a cell set off an index, which has no heading.
+  return /\p{L} \p{L}/u.test(cut) && !/\S {2,}\S/.test(cut) ? cut : text;
+}

@@ -13,6 +13,8 @@ export interface Vocabulary {
   readonly ofComment: number;
   /** See `readRows`. */
   readonly hasText?: boolean;
+  /** Whether two names alone can be a row of data. */
+  readonly hasEdges?: boolean;
 }
 
 /**

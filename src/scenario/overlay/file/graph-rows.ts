@@ -44,7 +44,7 @@ export function readGraphGrid({ file, text }: NamedFile, hints: GraphHints): Gra
       refuseGraph(file, tooManyNodes, row.line);
   };
   const isComplete = (row: TableRow) => cellText(row, 1) !== "";
-  const kind = { rate, ofComment: 2, header: hints.header, isComplete, check };
+  const kind = { rate, ofComment: 2, hasEdges: true, header: hints.header, isComplete, check };
   const grid = readGrid({ file, text: lines.join("\n") }, kind);
   const graphRow = (row: TableRow): GraphRow => ({
     ...row,
@@ -57,14 +57,14 @@ export function readGraphGrid({ file, text }: NamedFile, hints: GraphHints): Gra
   return { ...grid, header: grid.header && graphRow(grid.header), body };
 }
 
-const usualHeaders = /^(?:node (?:knows|peers?|neighbou?rs?)|node ?[a1] node ?[b2]|parent child|child parent)$/;
+const usualHeaders = /^,?(?:node,(?:knows|peers?|neighbou?rs?)|node ?[a1],node ?[b2]|parent,child|child,parent)(?:,|$)/;
 
 /** 1 for the names of both ends or of a list of neighbours, and 2 if a latency is named too. */
 function rate(cells: readonly string[]): number {
   const words = cells.map(headingWords);
   const isHeader =
     endsIn(words.filter((word) => !/\d/.test(word))) !== undefined ||
-    usualHeaders.test(words.slice(0, 2).join(" ")) ||
+    usualHeaders.test(words.join()) ||
     /^(?:neighbou?rs|peers)$/.test(words[1] ?? "");
   return isHeader ? 1 + Number(bestNamed(cells).length > 0) : 0;
 }

@@ -1,4 +1,5 @@
 import { isMapping } from "../../fields.ts";
+import { endsIn } from "../../table/headings.ts";
 import { asRecords, parseJson } from "../../table/json.ts";
 import { show } from "../../written.ts";
 import { type Attributes, NamedGraph, refuseGraph } from "./named-graph.ts";
@@ -9,7 +10,7 @@ type Fail = (problem: string) => never;
 export function readJsonGraph(file: string, text: string, count: number | undefined): NamedGraph {
   const json = parseJson({ file, text });
   const graph = graphIn(
-    asRecords(json, (columns) => columns.includes("source") && columns.includes("target")),
+    asRecords(json, (columns) => endsIn(columns) !== undefined),
     count,
     (problem) => refuseGraph(file, problem),
   );
@@ -74,7 +75,7 @@ function attributesOf(edge: unknown): Attributes {
   if (isScalar(edge)) return [["weight", String(edge)]];
   if (!isMapping(edge)) return [];
   return Object.entries({ ...edge, ...Object(edge).attributes })
-    .filter(([name, value]) => isScalar(value) && !/^(?:source|target|from|to|name)$/.test(name))
+    .filter(([name, value]) => isScalar(value) && !/^(?:source|target|from|to|name)$/i.test(name))
     .map(([name, value]) => [name, String(value)]);
 }
 
@@ -96,8 +97,8 @@ function nodeLink(nodes: readonly unknown[], links: readonly unknown[], fail: Fa
     if (graph.node(nameOf(node) ?? `${index}`) !== index) fail(`duplicate node ${show(nameOf(node))}`);
   const areWeighted = areWeightedPairs(links);
   const pairs = links.map((link): unknown[] => {
-    const { from, to, source = from, target = to } = Object(link);
-    if (!Array.isArray(link)) return [source, target];
+    const field = (name: string) => Object.entries(Object(link)).find(([key]) => key.toLowerCase() === name)?.[1];
+    if (!Array.isArray(link)) return [field("source") ?? field("from"), field("target") ?? field("to")];
     return link.length === 2 || isMapping(link[2]) || areWeighted ? link.slice(0, 2) : [];
   });
   const known = new Set<string | undefined>(graph.names);

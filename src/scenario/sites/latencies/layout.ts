@@ -18,7 +18,15 @@ export function layoutOf(grid: Grid, cells: LatencyCells): PairsLayout | MatrixL
   const { layout, column, names } = cells.options;
   const headings = header === undefined ? [] : textsOf(header);
   const pairs = ([from = 0, to = 1]: readonly number[]): PairsLayout => ({ ...grid, kind: "pairs", from, to });
-  if (grid.side !== undefined && layout !== "pairs") {
+  // Three numbered pairs below pandas' column numbers are a square too.
+  const isFrame = layout === undefined && headings.join() === ",0,1,2";
+  const arePairs =
+    isFrame &&
+    areNumberedPairs(
+      body.map((row) => textsOf(row).slice(1)),
+      false,
+    );
+  if (grid.side !== undefined && layout !== "pairs" && !arePairs) {
     const hasDiagonal = body.some((row, index) => isNumberCell(cellText(row, index + 1)));
     const isOutOfSequence = (name: string, index: number) => Math.abs(Number(name) - Number(headings[1]) - index) > 0;
     if (headings[0] === "" && !hasDiagonal && headings.slice(1).some(isOutOfSequence))
@@ -58,7 +66,8 @@ function areNumberedPairs(rows: readonly string[][], hasLatency: boolean): boole
   const ids = rows.flatMap(([from = "", to = ""]) => [from, to].map((id) => id.replace(/\.0+$/, "")));
   if (!ids.every(isWholeNumber)) return false;
   const valuesOf = (row: readonly string[]) => row.map((text) => readLatency(plainNumber(text), 1) ?? 0);
-  if (hasLatency) return true;
+  // A site's name can pass for such a heading, as "Central US" does for microseconds.
+  if (hasLatency) return rows.length !== width || !looksLikeMatrix(rows.map(valuesOf));
   if (rows.length > 1 && rows.length <= width && looksLikeMatrix(rows.map(valuesOf))) return false;
   return new Set(ids).size <= rows.length + 1 && (width === 3 || rows.length > width);
 }

@@ -25,7 +25,7 @@ export function tablesIn(value: unknown, names: readonly string[] = [], path: re
   const records = asRecords(value, isLatencyHeader);
   const cells = Array.isArray(records) ? ofList(records, names) : ofMapping(entriesOf(value));
   if (cells !== null) return [{ path, cells }];
-  if (path.length === maxDepth) return [];
+  if (path.length === maxDepth || records !== value) return [];
   const entries = entriesOf(value);
   const beside = namesAmong(entries) ?? names;
   const inner = entries.flatMap(([key, each]) => tablesIn(each, beside, [...path, key]));
