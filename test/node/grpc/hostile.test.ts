@@ -158,7 +158,12 @@ describe("a hostile peer", () => {
     const stream = rawStream(node);
     stream.write(withHead(codec.encodeRequest(requestOf({})), false));
     await until(() => node.gossip.server.incoming.has(66));
-    const held = () => collectGarbage() ?? collectGarbage() ?? process.memoryUsage().arrayBuffers;
+    const held = () => {
+      // The first collection only schedules the release of dead buffers.
+      collectGarbage();
+      collectGarbage();
+      return process.memoryUsage().arrayBuffers;
+    };
     const before = held();
     let published = 0;
     const publish = setInterval(() => {
