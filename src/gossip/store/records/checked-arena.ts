@@ -9,6 +9,9 @@ const garbage = 0x5a5a5a5a;
 /** A block is reused only after so many others have been freed, so that its generation seldom comes round. */
 const quarantine = 64;
 
+/** These checks find bugs in the simulator, not in a scenario, and slow a run by a quarter. So only tests turn them on. */
+export const recordChecks = { withInvariants: false };
+
 /**
  * An arena in which each use of a handle throws unless its record is in use and has that field. The generation in a
  * handle tells a record from earlier ones at the same offset. It holds up to 512 MiB.
@@ -27,8 +30,7 @@ export class CheckedArena<Id extends number> extends Arena<Id> {
 
   override allocate(words: number): Id {
     const offset = super.allocate(words);
-    if (offset > offsetMask)
-      throw new ArenaFullError("with `expect.invariants`, the records of the nodes must fit into 512 MiB");
+    if (offset > offsetMask) throw new ArenaFullError("checked records must fit into 512 MiB");
     const line = offset / lineWords;
     const generation = (((this.#handles[line] ?? 0) >> offsetBits) + 1) % generations;
     const id = ((generation << offsetBits) | offset) as Id;
