@@ -1,7 +1,7 @@
 import type { Member, NodeEvents } from "../interface.ts";
 import type { MemberRecord } from "../member-record.ts";
 import type { Platform } from "../platform.ts";
-import type { Life } from "../store/ephemeral-view.ts";
+import type { KnownLife } from "../store/ephemeral-view.ts";
 import { unixTimeOf } from "../time.ts";
 import { WatchGraph } from "./watch-graph.ts";
 
@@ -15,7 +15,7 @@ export class Roster {
   readonly #events: Pick<NodeEvents, "join" | "leave">;
   readonly #others = new Map<number, Member>();
   readonly #legacy = new Set<number>();
-  readonly #lives = new Map<number, Life>();
+  readonly #lives = new Map<number, KnownLife>();
 
   constructor(platform: Platform, events: Pick<NodeEvents, "join" | "leave">) {
     this.#platform = platform;
@@ -53,7 +53,7 @@ export class Roster {
     return this.#legacy.has(id);
   }
 
-  lifeOf(id: number): Life {
+  lifeOf(id: number): KnownLife {
     return this.#lives.get(id) ?? null;
   }
 
@@ -66,7 +66,7 @@ export class Roster {
     return this.others().filter(({ id }) => id < this.#platform.id && id !== except).length;
   }
 
-  add(id: number, { address, startedAt, foundedAt }: MemberRecord, life: Life): void {
+  add(id: number, { address, startedAt, foundedAt }: MemberRecord, life: KnownLife): void {
     const member = Object.freeze({ id, address, startedAt });
     if (foundedAt === null) this.#legacy.add(id);
     this.#others.set(id, member);

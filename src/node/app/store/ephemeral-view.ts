@@ -9,12 +9,12 @@ import { isOfId, parseOwnership } from "./ownership.ts";
 import type { Provenance } from "./provenance.ts";
 
 /** As `lifeOf`, for a process or for what it has published. Null if it is unknown, which fits any other. */
-export type Life = number | null;
+export type KnownLife = number | null;
 
 interface Entry {
   readonly version: KeyVersion;
   readonly owner: number;
-  readonly life: Life;
+  readonly life: KnownLife;
   /** When this node will have held it for its ttl, as `Platform.elapsed`. */
   readonly endsAt: number;
 }
@@ -32,7 +32,7 @@ const restoreTicks = 24;
  */
 export class EphemeralView {
   /** By `ownerOf`, this node included. */
-  readonly members = new Map<number, Life>();
+  readonly members = new Map<number, KnownLife>();
   readonly #platform: Platform;
   readonly #originalOf: (info: Info) => Provenance;
   readonly #entries = new Map<string, Entry>();
@@ -113,7 +113,7 @@ export class EphemeralView {
   }
 
   /** A version that is no info is this process's own write. A republished one has its life from its provenance. */
-  #lifeOf(version: KeyVersion, owner: number): Life {
+  #lifeOf(version: KeyVersion, owner: number): KnownLife {
     if (!(version instanceof Info)) return null;
     const { nodeId, originStamp } = this.#originalOf(version);
     return isOfId(owner, nodeId) ? lifeOf(originStamp) : null;
