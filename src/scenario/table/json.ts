@@ -27,7 +27,10 @@ export function parseJson({ file, text: written }: NamedFile): unknown {
   }
 }
 
-/** The rows of a data frame in any of pandas' orients, if `isHeader` knows its columns or its rows are numbered. Other values stay as they are. */
+/**
+ * The rows of a data frame in any of pandas' orients, if `isHeader` knows its columns or its rows are numbered. Other
+ * values stay as they are.
+ */
 export function asRecords(value: unknown, isHeader: (columns: readonly string[]) => boolean): unknown {
   if (!isMapping(value)) return value;
   const { columns, data, schema } = Object(value);
@@ -39,11 +42,12 @@ export function asRecords(value: unknown, isHeader: (columns: readonly string[])
   const [first = {}] = items;
   const isFlat = Object.values(first).every((cell) => cell === null || typeof cell !== "object");
   const inner = Object.keys(first);
-  const areAlike = items.every((item) => isMapping(item) && Object.keys(item).join() === inner.join());
+  if (!isFlat || inner.length === 0) return value;
+  const names = inner.join();
+  const areAlike = items.every((item) => isMapping(item) && Object.keys(item).join() === names);
   // Row numbers show a frame too, but on both levels they are those of a matrix.
   const isFrame = (rows: string[], columns: string[]) =>
     isHeader(columns) || (areAlike && rows.every((row, index) => row === `${index}`) && !columns.some(isWholeNumber));
-  if (!isFlat || inner.length === 0) return value;
   if (keys.every(isWholeNumber) && isFrame(keys, inner)) return items;
   // Sites may be called like columns, but then they are keys on both levels.
   if (!isFrame(inner, keys) || keys.some((key) => key in first)) return value;

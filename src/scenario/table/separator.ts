@@ -76,7 +76,8 @@ export function withTabs(text: string): string {
   const isAligned = (line: string) =>
     line.length === header.length && gaps.every((at) => /^\S $/.test(line.slice(at - 1, at + 1)));
   if (gaps.length === 0 || !lines.every(isAligned)) return text;
-  const cut = lines.map((line) => line.replace(/ /g, (space, at) => (gaps.includes(at) ? "\t" : space))).join("\n");
+  const isGap = new Set(gaps);
+  const cut = lines.map((line) => line.replace(/ /g, (space, at) => (isGap.has(at) ? "\t" : space))).join("\n");
   // Two spaces within a cell set off an index, which has no heading.
   return /\p{L} \p{L}/u.test(cut) && !/\S {2,}\S/.test(cut) ? cut : text;
 }

@@ -19,13 +19,8 @@ export function layoutOf(grid: Grid, cells: LatencyCells): PairsLayout | MatrixL
   const headings = header === undefined ? [] : textsOf(header);
   const pairs = ([from = 0, to = 1]: readonly number[]): PairsLayout => ({ ...grid, kind: "pairs", from, to });
   // Three numbered pairs below pandas' column numbers are a square too.
-  const isFrame = layout === undefined && headings.join() === ",0,1,2";
-  const arePairs =
-    isFrame &&
-    areNumberedPairs(
-      body.map((row) => textsOf(row).slice(1)),
-      false,
-    );
+  const withoutIndex = () => body.map((row) => textsOf(row).slice(1));
+  const arePairs = layout === undefined && headings.join() === ",0,1,2" && areNumberedPairs(withoutIndex(), false);
   if (grid.side !== undefined && layout !== "pairs" && !arePairs) {
     const hasDiagonal = body.some((row, index) => isNumberCell(cellText(row, index + 1)));
     const isOutOfSequence = (name: string, index: number) => Math.abs(Number(name) - Number(headings[1]) - index) > 0;
