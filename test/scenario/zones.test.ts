@@ -21,6 +21,8 @@ const files = {
   "hosts.csv": "from,to\neu-1,eu-2\neu-2,us-1\nus-1,us-2\n",
   "changes.csv": "time,from,to,one_way_ms\n1,eu,us,70\n1,eu,eu,3\n1,us-a,us-b,2\n",
   "zonal.csv": "from,to\neu-c,us-b\n",
+  "mixed.csv": "from,to\neu-c-1,eu-c-2\neu-c-2,us-1\nus-1,us-2\n",
+  "outages.csv": "zone,start,duration\nEU-B,5 s,1 s\nus_east_c,9 s,1 s\n",
 };
 
 const zoned = (...overrides: string[]) => parse(text, { overrides, files });
@@ -87,6 +89,7 @@ describe("nodes", () => {
     [groups("{ name: a, nodes: 2, site: spread }, { name: b, nodes: 2, site: spread }"), "eu-a us-a us-east-a eu-b"],
     [["nodes=null", "cluster.overlay={ file: hosts.csv }"], "eu-a eu-b us-a us-b"],
     [["nodes=null", "cluster.overlay={ file: zonal.csv }"], "eu-c us-b"],
+    [["nodes=null", "cluster.overlay={ file: mixed.csv }"], "eu-c eu-c us-a us-b"],
   ])("with %j are at %s", (overrides, expected) => expect(sitesOf(zoned(...overrides))).toBe(expected));
 
   test.each([
@@ -95,6 +98,11 @@ describe("nodes", () => {
     ["zone=us-east-c", [17, 18]],
   ])("are selected by %s", (name, members) => {
     expect(zoned(`faults=[{ crash: "${name}", at: 5 s }]`).faultTargets).toEqual([{ name, members }]);
+  });
+
+  test("are selected by an outage log that spells their zones in its own way", () => {
+    const { faults } = zoned("faults=[{ replay: outages.csv }]");
+    expect(faults.flatMap(({ nodes }) => nodes)).toEqual([3, 4, 17, 18]);
   });
 
   test.each([

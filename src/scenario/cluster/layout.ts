@@ -3,7 +3,8 @@ import { parseDuration } from "../../kernel/units.ts";
 import type { Context } from "../context.ts";
 import { defaults } from "../defaults.ts";
 import type { ReadFileAt } from "../named-file.ts";
-import type { Regional } from "../network/regions.ts";
+import { type Regional, regionOfSite } from "../network/regions.ts";
+import { shownNames } from "../overlay/file/node-ids.ts";
 import { clusterOfGraph, type GraphCluster, readOverlayFile } from "../overlay/file/overlay-file.ts";
 import type { OverlayFile } from "../overlay/file/settings.ts";
 import { matchSites } from "../overlay/file/site-match.ts";
@@ -77,7 +78,7 @@ function namesOf({ names, regions }: Sites): Regional {
   return { sites: names, ...(regions && { regions }) };
 }
 
-/** A graph's nodes may be named after zones, or after the `listed` sites, whose zones they then fill in turn. */
+/** Each of a graph's nodes may be named after a zone, or after a `listed` site, whose zones such nodes fill in turn. */
 function placedGraph(
   file: OverlayFile,
   cluster: DeclaredCluster,
@@ -86,13 +87,17 @@ function placedGraph(
   context: Context,
 ): GraphCluster {
   if (sites === listed) return clusterOfGraph(file, cluster, sites, context);
-  const matched = (some: Sites) => matchSites(file, some).filter((home) => home >= 0).length;
-  const [network, inZones] = [namesOf(sites), matched(sites)];
-  const isByRegion = matched(listed) > inZones;
+  const matched = (homes: readonly number[]) => homes.filter((home) => home >= 0).length;
+  const [network, zones] = [namesOf(sites), matchSites(file, sites)];
+  const inZones = matched(zones);
+  const isByRegion = matched(matchSites(file, listed)) > inZones;
   const graph = clusterOfGraph(file, cluster, isByRegion ? listed : sites, context);
   const nextZone = zoneDealer(network);
+  const zoneOfId = new Map(shownNames(file.graph).map((name, node) => [graph.ids.get(name), zones[node] ?? -1]));
+  const zoneIn = (region: number, zone = -1) =>
+    zone >= 0 && regionOfSite(network, zone) === region ? zone : nextZone(region);
   const nodes = isByRegion
-    ? graph.nodes.map((place) => ({ ...place, site: nextZone(place.site) }))
+    ? graph.nodes.map((place, index) => ({ ...place, site: zoneIn(place.site, zoneOfId.get(index + 1)) }))
     : inZones > 0
       ? graph.nodes
       : spreadOverZones(graph.nodes, cluster, network);

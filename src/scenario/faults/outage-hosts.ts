@@ -3,7 +3,7 @@ import { messageMarks } from "../message-marks.ts";
 import { mayBeSlip, nearestName } from "../nearest-name.ts";
 import { nodeNumberIn, nodeOrder } from "../overlay/file/node-ids.ts";
 import { matchNames } from "../overlay/file/site-match.ts";
-import { plainName } from "../spelling.ts";
+import { nameFinder, plainName } from "../spelling.ts";
 import { show } from "../written.ts";
 
 /**
@@ -32,9 +32,11 @@ export function namesInCell(cell: string, cells: ReadonlySet<string>, names: Nod
 export function nodesOfHosts(cells: readonly string[], names: NodeNames): Hosts {
   const spellings = [...new Set(cells)].filter((cell) => cell !== "");
   const known = names.known.filter((name) => name !== "all");
+  const knownIndex = nameFinder(known);
   // A misspelt site is no host.
   const isHost = (name: string) =>
     nodeIdIn(name) === undefined &&
+    knownIndex(name) < 0 &&
     `${names.seek(name)}`.startsWith(messageMarks.unknownName) &&
     nearestName(name, names.known, mayBeSlip) === undefined;
   if (names.ofGraph.some((name) => !/^\d+$/.test(name)) || !spellings.every(isHost)) return new Map();
@@ -67,8 +69,11 @@ export type Hosts = ReadonlyMap<string, number | string>;
 export function nodeFinder(hosts: Hosts, names: NodeNames): (text: string) => readonly number[] | string {
   // Files are joined by name, so beside a graph that numbers its nodes in its own way, a number is no id.
   const hasNumberedGraph = names.ofGraph.some((name) => /^\d+$/.test(name));
-  return (text) => {
-    const [id, host] = [nodeIdIn(text), hosts.get(text)];
+  const knownIndex = nameFinder(names.known);
+  return (written) => {
+    // A log may spell a site or group in its own way, as "eu-west-1b" or "EU-A".
+    const text = names.ofGraph.includes(written) ? written : (names.known[knownIndex(written)] ?? written);
+    const [id, host] = [nodeIdIn(text), hosts.get(written)];
     const isName =
       id === undefined || names.ofGraph.includes(text) || (!/^\d/.test(text) && names.known.includes(text));
     return typeof host === "string" ? host : names.seek(host ?? (isName ? text : hasNumberedGraph ? String(id) : id));
