@@ -149,8 +149,10 @@ test("full links cause no false failure, and delay a true one only if messages t
   };
   // The root loses power behind full uplinks, and is dropped after more than 12 s.
   const late = { ...relayed, megabits: 1, policy: "shipped", seed: 800, nodes: 9, size: 50_000, spread: 5000 };
-  const examples = [[relayed], [{ ...late, writer: 2, fault: "powerOff", at: 26 }]];
-  await fc.assert(property, { numRuns: 2 + Number(process.env.HISTORIES ?? (isRelease ? 60 : 4)), examples });
+  // A neighbour seems missing only after the root's deadline, and then answers a roll call.
+  const called = { ...late, seed: 257, nodes: 5, latency: "1 ms", size: 3000, spread: 0, at: 21 };
+  const examples = [[relayed], [{ ...late, writer: 2, fault: "powerOff", at: 26 }], [called]];
+  await fc.assert(property, { numRuns: 3 + Number(process.env.HISTORIES ?? (isRelease ? 60 : 4)), examples });
 });
 
 test("under more writes than a link carries, every key still advances, and a node can join and leave", () => {

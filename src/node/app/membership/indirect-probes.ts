@@ -17,8 +17,8 @@ export class IndirectProbes {
   readonly #parts: NodeParts;
   readonly #deadlines: Pick<Deadlines, "dueWithin" | "extend" | "hasAnySince">;
   readonly #dials: Dials;
-  /** The late members and those behind them whose records would show a new path, as of the last tick. */
-  #missing = new Set<number>();
+  /** The late members and those behind them whose records would show a new path, as of the last tick, and since when. */
+  #missing = new Map<number, number>();
   /** The members heard during this search. A split watch graph keeps them "missing". */
   readonly #heard = new Set<number>();
   /** When each member was last heard, for as long as any deadline is pending. */
@@ -40,16 +40,17 @@ export class IndirectProbes {
   /**
    * A member has renewed its record. If it was missing, a new link has joined two parts of the overlay. Others may lie
    * beyond that part, which only now learns of the suspicions and begins its own search. So their time starts again,
-   * unless the member has been heard since the latest challenge.
+   * unless the member has been heard since the latest challenge, or went missing only after their time was up.
    */
   heardFrom(id: number): void {
-    const isNews =
-      this.#missing.has(id) && !this.#heard.has(id) && this.#deadlines.hasAnySince(this.#heardAt.get(id) ?? -Infinity);
+    const missingSince = this.#missing.get(id);
+    const isNews = !this.#heard.has(id) && this.#deadlines.hasAnySince(this.#heardAt.get(id) ?? -Infinity);
     this.#heardAt.set(id, this.#parts.platform.elapsed());
     if (this.#missing.size > 0) this.#heard.add(id);
-    if (!this.#missing.delete(id)) return;
+    if (missingSince === undefined) return;
+    this.#missing.delete(id);
     if (this.#dueWithin(4).length === 0) this.#stop();
-    else if (isNews) this.#deadlines.extend(this.#parts.platform.timing.suspicion);
+    else if (isNews) this.#deadlines.extend(this.#parts.platform.timing.suspicion, missingSince);
   }
 
   /** A member that answered is worth another dial: it may have taken this link for a duplicate of a dead one. */
@@ -69,7 +70,8 @@ export class IndirectProbes {
     const missing = roster.others().filter(({ id }) => late.has(id) || near?.has(id) === false);
     // A policy changes links as it likes, so a member that names a new parent may never have been out of reach.
     // It also causes suspicions, whose answers can take over a tick on full links.
-    this.#missing = new Set(platform.gossip.policyName === null ? missing.map(({ id }) => id) : this.#dueWithin(3));
+    const ids = platform.gossip.policyName === null ? missing.map(({ id }) => id) : this.#dueWithin(3);
+    this.#missing = new Map(ids.map((id) => [id, this.#missing.get(id) ?? platform.elapsed()]));
     // Over distant links, a handshake, the challenge and its answer take nearly two ticks.
     const share = this.#dueWithin(3).length > 0 ? this.#shareOf(missing) : [];
     for (const member of new Set([...this.#sampleOf(missing, late), ...share])) {

@@ -42,11 +42,25 @@ test("extensions shorten no deadline, and add a failure timeout at most", () => 
   rig.timers.every(second, () => deadlines.tick());
   for (const seconds of [2, 10, 30]) deadlines.set(seconds, seconds * second);
   for (let times = 0; times < 4; times++) {
-    deadlines.extend(5 * second);
+    deadlines.extend(5 * second, 0);
     rig.wait(4);
   }
   rig.wait(20);
   expect(missed.map(([, at]) => at)).toEqual([14, 17, 30]);
+});
+
+test("an extension leaves out the deadlines that had passed by its given time", () => {
+  const { rig, missed, deadlines } = setUp();
+  rig.timers.every(second, () => deadlines.tick());
+  for (const seconds of [2, 4]) deadlines.set(seconds, seconds * second);
+  deadlines.extend(5 * second, 0);
+  rig.wait(4.5);
+  deadlines.extend(5 * second, rig.now - 1.5 * second);
+  rig.wait(20);
+  expect(missed).toEqual([
+    [2, 5],
+    [4, 9.5],
+  ]);
 });
 
 test("a deadline counts as set since a time only while it is pending", () => {

@@ -56,7 +56,7 @@ test("only the first news of a missing member extends the deadlines", () => {
   rig.wait(2);
   const extensions = [3, 4, 4].map((id) => probes.heardFrom(id) ?? extend.mock.calls.length);
   expect(extensions).toEqual([0, 1, 1]);
-  expect(extend).toHaveBeenCalledWith(5 * second);
+  expect(extend).toHaveBeenCalledWith(5 * second, rig.now - second / 2);
 });
 
 test("a member that has been heard since the deadline was set extends nothing", () => {
