@@ -1,4 +1,4 @@
-// Writes src/gossip/wire/proto.generated.ts from proto/, so that nothing reads a .proto file at run time.
+// Writes src/gossip/wire/proto.generated.json from proto/, so that nothing reads a .proto file at run time.
 //
 //   node scripts/generate-proto.mjs            write the file
 //   node scripts/generate-proto.mjs --check    write nothing; exit status 1 if the file is stale
@@ -9,7 +9,7 @@ import { fileURLToPath } from "node:url";
 import protobuf from "protobufjs";
 
 const protoFolder = fileURLToPath(new URL("../proto/", import.meta.url));
-const target = fileURLToPath(new URL("../src/gossip/wire/proto.generated.ts", import.meta.url));
+const target = fileURLToPath(new URL("../src/gossip/wire/proto.generated.json", import.meta.url));
 
 /** @returns {string[]} the .proto files by their path inside proto/, in an order that no file system changes */
 function protoFiles() {
@@ -19,18 +19,13 @@ function protoFiles() {
     .sort();
 }
 
-/** @returns {string} the text of proto.generated.ts */
+/** @returns {string} the text of proto.generated.json */
 function generate() {
   const root = new protobuf.Root();
   root.resolvePath = (_importingFile, path) => join(protoFolder, path);
   root.loadSync(protoFiles(), { keepCase: true });
   root.resolveAll();
-  return [
-    "// Generated from proto/ by scripts/generate-proto.mjs. Do not edit.",
-    "",
-    `export const descriptor = ${JSON.stringify(root.toJSON(), null, 2)};`,
-    "",
-  ].join("\n");
+  return `${JSON.stringify(root.toJSON(), null, 2)}\n`;
 }
 
 function currentText() {
@@ -43,7 +38,7 @@ function currentText() {
 
 if (process.argv.includes("--check")) {
   if (currentText() !== generate()) {
-    console.error("src/gossip/wire/proto.generated.ts is stale: run node scripts/generate-proto.mjs");
+    console.error("src/gossip/wire/proto.generated.json is stale: run node scripts/generate-proto.mjs");
     process.exitCode = 1;
   }
 } else {

@@ -78,7 +78,7 @@ function sample() {
 
 /** The pages run in a browser, where Stryker cannot switch a mutant on. */
 function isMutable(file) {
-  return /^src\/.+\/.+(?<!\.generated|\.d)\.ts$/.test(file) && !/\/(?:report\/web|play\/page)\//.test(file);
+  return /^src\/.+\/.+(?<!\.d)\.ts$/.test(file) && !/\/(?:report\/web|play\/page)\//.test(file);
 }
 
 /**

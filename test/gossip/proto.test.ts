@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import type { Dialect } from "../../src/gossip/info.ts";
-import { descriptor as generated } from "../../src/gossip/wire/proto.generated.ts";
+import generated from "../../src/gossip/wire/proto.generated.json" with { type: "json" };
 import {
   decodeMessage,
   fromInt64,

@@ -1,5 +1,6 @@
 import protobuf from "protobufjs/light.js";
-import { descriptor } from "./proto.generated.ts";
+// scripts/generate-proto.mjs writes this from proto/.
+import descriptor from "./proto.generated.json" with { type: "json" };
 
 /**
  * The reflected type of a message of the wire format, for `encode` and `decode`.
