@@ -1,12 +1,12 @@
 import { refuseBinary } from "../document.ts";
-import { readAll, ScenarioError, type SourcePosition } from "../scenario-error.ts";
+import { ScenarioError, type SourcePosition } from "../scenario-error.ts";
 import { show } from "../written.ts";
-import type { WrittenEdge, WrittenElement, WrittenGraph, WrittenNode } from "./written-graph.ts";
+import { joinElements, type WrittenElement, type WrittenGraph } from "./written-graph.ts";
 
 /**
  * Reads a graph in GML (Himsolt 1996), as networkx and igraph write it, the Internet Topology Zoo publishes it and
- * Shadow takes it: `graph [ directed 0 node [ id 0 label "a" ] edge [ source 0 target 1 ]
- * ]`. `file` is for messages. Throws `ScenarioError`.
+ * Shadow takes it: `graph [ directed 0 node [ id 0 label "a" ] edge [ source 0 target 1 ] ]`. `file` is for messages.
+ * Throws `ScenarioError`.
  */
 export function parseGml(file: string, text: string): WrittenGraph {
   refuseBinary(text, (line, column) => ({ file, line, column }));
@@ -20,32 +20,20 @@ export function parseGml(file: string, text: string): WrittenGraph {
   const all = entriesIn(text, (offset, problem) => fail(offset, `not valid GML: ${problem}`));
   const [graph = fail(0, "expected GML with a graph, found none"), second] = listsOf(all, "graph");
   if (second !== undefined) fail(second.at, "expected one graph, found a second");
-  const indices = new Map<string, number>();
   const elementOf = ({ entries, at }: List): WrittenElement => ({
     attributes: new Map(entries.flatMap(({ key, value }) => (typeof value === "string" ? [[key, value]] : []))),
     placeOf: (attribute) => placeAt(entries.find(({ key }) => key === attribute)?.at ?? at),
   });
-  const nodes = readAll(listsOf(graph.entries, "node"), (list, index): WrittenNode => {
-    const element = elementOf(list);
-    const id = element.attributes.get("id") ?? fail(list.at, "expected a node with an id");
-    if (indices.has(id)) throw new ScenarioError(element.placeOf("id"), `duplicate node ${show(id)}`);
-    indices.set(id, index);
-    return { ...element, id };
-  });
-  if (nodes.length === 0) fail(graph.at, "expected nodes, found none");
+  const nodes = listsOf(graph.entries, "node")
+    .map(elementOf)
+    .map((node) => ({ ...node, id: node.attributes.get("id") }));
   const directed = graph.entries.some(({ key, value }) => key === "directed" && value === "1");
-  const edges = readAll(listsOf(graph.entries, "edge"), (list): WrittenEdge => {
-    const element = elementOf(list);
-    const end = (name: "source" | "target"): number => {
-      const id = element.attributes.get(name) ?? fail(list.at, `expected an edge with a ${name}`);
-      const index = indices.get(id);
-      if (index !== undefined) return index;
-      throw new ScenarioError(element.placeOf(name), `the ${name} of this edge, ${show(id)}, is no node`);
-    };
-    const attributes = new Map([...element.attributes].filter(([name]) => name !== "source" && name !== "target"));
-    return { ...element, attributes, from: end("source"), to: end("target"), directed };
+  const edges = listsOf(graph.entries, "edge").map((list) => {
+    const { attributes: all, placeOf } = elementOf(list);
+    const attributes = new Map([...all].filter(([name]) => name !== "source" && name !== "target"));
+    return { attributes, placeOf, source: all.get("source"), target: all.get("target"), directed };
   });
-  return { place: placeAt(graph.at), format: "GML", attributes: elementOf(graph).attributes, nodes, edges };
+  return { ...joinElements(placeAt(graph.at), nodes, edges), format: "GML", attributes: elementOf(graph).attributes };
 }
 
 /** `key value` or `key [ … ]`; offsets into the text. */

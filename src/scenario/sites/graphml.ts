@@ -1,8 +1,7 @@
 import { XMLParser, XMLValidator } from "fast-xml-parser";
 import { refuseBinary } from "../document.ts";
 import { readAll, ScenarioError, type SourcePosition } from "../scenario-error.ts";
-import { show } from "../written.ts";
-import type { WrittenEdge, WrittenElement, WrittenGraph, WrittenNode } from "./written-graph.ts";
+import { joinElements, type WrittenElement, type WrittenGraph } from "./written-graph.ts";
 
 /**
  * Reads a graph in GraphML (Brandes and others 2002). Ports are passed over. `file` is for messages. Throws
@@ -23,12 +22,18 @@ export function parseGraphml(file: string, text: string): WrittenGraph {
     throw new ScenarioError(placeOf(hyperedge), "a hyperedge joins more than two nodes; write an edge for each pair");
   }
   const elementOf = elementReader(children(graphml, "key"), placeOf);
-  const indices = new Map<string, number>();
-  const nodes = readAll(children(graph, "node"), (node, index) => readNode(node, index, indices, elementOf));
-  if (nodes.length === 0) throw new ScenarioError(placeOf(graph), "expected nodes, found none");
-  const directed = attribute(graph, "edgedefault") === "directed";
-  const edges = readAll(children(graph, "edge"), (edge) => readEdge(edge, directed, indices, elementOf));
-  return { place: placeOf(graph), format: "GraphML", attributes: elementOf(graph, "graph").attributes, nodes, edges };
+  const nodes = readAll(children(graph, "node"), (node) => {
+    if (children(node, "graph").length > 0)
+      throw new ScenarioError(placeOf(node), "expected a node, found a graph inside it");
+    return { ...elementOf(node, "node"), id: attribute(node, "id") };
+  });
+  const byDefault = attribute(graph, "edgedefault") === "directed";
+  const edges = children(graph, "edge").map((edge) => {
+    const [source, target, directed] = ["source", "target", "directed"].map((name) => attribute(edge, name));
+    return { ...elementOf(edge, "edge"), source, target, directed: directed ? directed === "true" : byDefault };
+  });
+  const { attributes } = elementOf(graph, "graph");
+  return { ...joinElements(placeOf(graph), nodes, edges), format: "GraphML", attributes };
 }
 
 /** An XML element: `@name` is an attribute, `#text` what stands in it, all else its children by name. */
@@ -76,36 +81,6 @@ const parser = new XMLParser({
 });
 
 type ElementOf = (element: Element, kind: "node" | "edge" | "graph") => WrittenElement;
-
-function readNode(node: Element, index: number, indices: Map<string, number>, elementOf: ElementOf): WrittenNode {
-  const read = elementOf(node, "node");
-  const id = attribute(node, "id");
-  if (id === undefined) throw new ScenarioError(read.placeOf(), "expected a node with an id");
-  if (indices.has(id)) throw new ScenarioError(read.placeOf(), `duplicate node ${show(id)}`);
-  if (children(node, "graph").length > 0)
-    throw new ScenarioError(read.placeOf(), "expected a node, found a graph inside it");
-  indices.set(id, index);
-  return { ...read, id };
-}
-
-function readEdge(
-  edge: Element,
-  byDefault: boolean,
-  indices: ReadonlyMap<string, number>,
-  elementOf: ElementOf,
-): WrittenEdge {
-  const read = elementOf(edge, "edge");
-  const end = (name: "source" | "target"): number => {
-    const id = attribute(edge, name);
-    if (id === undefined) throw new ScenarioError(read.placeOf(), `expected an edge with a ${name}`);
-    const index = indices.get(id);
-    if (index === undefined)
-      throw new ScenarioError(read.placeOf(), `the ${name} of this edge, ${show(id)}, is no node`);
-    return index;
-  };
-  const directed = attribute(edge, "directed");
-  return { ...read, from: end("source"), to: end("target"), directed: directed ? directed === "true" : byDefault };
-}
 
 /** Names attributes as the file's keys do, and adds those that have a default. */
 function elementReader(keys: readonly Element[], placeOf: PlaceOf): ElementOf {
