@@ -5,7 +5,7 @@ import { nameFinder, plainName } from "../spelling.ts";
 import { show } from "../written.ts";
 import { headingWords, ignoredColumns } from "./headings.ts";
 import { NumberReader, statedMark } from "./numbers.ts";
-import { cellText, commentsAbove, failAt, firstOf, readRows, type TableRow, textsOf } from "./rows.ts";
+import { cellText, commentsAbove, failAt, readRows, type TableRow, textsOf } from "./rows.ts";
 import { type Separator, separatorNames } from "./split-line.ts";
 import { isBodyRow, isUnitRow, openTable, refuseLongRow, withCorner, writtenHeader } from "./table.ts";
 
@@ -101,14 +101,9 @@ export class HeadedTable<Column extends string> {
     }
   }
 
-  find(test: (row: TableRow) => boolean): TableRow | undefined {
-    for (const row of this.rows()) if (test(row)) return row;
-    return undefined;
-  }
-
   /** All rows at once. Throws if there are none, or more than `max`. */
   allRows(max: number): [TableRow, ...TableRow[]] {
-    const [first, ...rest] = firstOf(this.rows(), max + 1);
+    const [first, ...rest] = this.rows().take(max + 1);
     if (first === undefined) return failAt(this.header, 0, "expected rows below the header, found none");
     if (rest.length === max) failAt(first, 0, `expected at most ${formatCount(max)} rows`);
     return [first, ...rest];

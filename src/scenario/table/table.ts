@@ -1,7 +1,7 @@
 import type { NamedFile } from "../named-file.ts";
 import { show } from "../written.ts";
 import { isWholeNumber, isWord } from "./cell-kinds.ts";
-import { cellText, commentsAbove, failAt, firstOf, readRows, sampleSize, type TableRow, textsOf } from "./rows.ts";
+import { cellText, commentsAbove, failAt, readRows, sampleSize, type TableRow, textsOf } from "./rows.ts";
 import { separatorOf } from "./separator.ts";
 import { type Separator, splitLine } from "./split-line.ts";
 
@@ -23,7 +23,7 @@ export interface Vocabulary {
  */
 export function openTable(source: NamedFile, { rate, ofComment, hasText }: Vocabulary) {
   const separator = separatorOf(source.text, rate);
-  const top = firstOf(readRows(source, separator, hasText), sampleSize);
+  const top = readRows(source, separator, hasText).take(sampleSize).toArray();
   const comment = commentsAbove(source.text).at(-1);
   const fields = splitLine(comment?.text ?? "", separator);
   const row: TableRow = { file: source.file, line: comment?.number ?? 0, fields: Array.isArray(fields) ? fields : [] };

@@ -196,7 +196,8 @@ function momentColumns<Column extends string>(
   const own = table.index(column);
   const alone = { time: own, date: -1 };
   const alike = [own, ...table.ignored().filter((index) => table.fits(column, index))];
-  const row = own < 0 ? undefined : table.find((each) => alike.some((index) => /\d/.test(cellText(each, index))));
+  const row =
+    own < 0 ? undefined : table.rows().find((each) => alike.some((index) => /\d/.test(cellText(each, index))));
   if (row === undefined) return alone;
   const heading = (index: number) => cellText(table.header, index);
   const isTime = (index: number) => timeOfDay.test(cellText(row, index)) || /^hour$/i.test(heading(index));

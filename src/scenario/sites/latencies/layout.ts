@@ -18,9 +18,10 @@ export function layoutOf(grid: Grid, cells: LatencyCells): PairsLayout | MatrixL
   const { layout, column, names } = cells.options;
   const headings = header === undefined ? [] : textsOf(header);
   const pairs = ([from = 0, to = 1]: readonly number[]): PairsLayout => ({ ...grid, kind: "pairs", from, to });
-  // Three numbered pairs below pandas' column numbers are a square too.
-  const withoutIndex = () => body.map((row) => textsOf(row).slice(1));
-  const arePairs = layout === undefined && headings.join() === ",0,1,2" && areNumberedPairs(withoutIndex(), false);
+  const left = Number(hasRowNumbers(grid) && headings.length > 3);
+  const values = () => body.map((row) => textsOf(row).slice(left));
+  // Row numbers may repeat those of the columns by chance, as they do in a data frame of three pairs.
+  const arePairs = layout === undefined && left > 0 && areNumberedPairs(values(), false);
   if (grid.side !== undefined && layout !== "pairs" && !arePairs) {
     const hasDiagonal = body.some((row, index) => isNumberCell(cellText(row, index + 1)));
     const isOutOfSequence = (name: string, index: number) => Math.abs(Number(name) - Number(headings[1]) - index) > 0;
@@ -29,15 +30,13 @@ export function layoutOf(grid: Grid, cells: LatencyCells): PairsLayout | MatrixL
     return { ...grid, kind: "matrix" };
   }
   const [named, texts] = [endsIn(headings), textColumns(body)];
-  const left = Number(hasRowNumbers(grid) && headings.length > 3);
   const ends = texts.length > 1 ? texts : [left, left + 1];
   if (layout === "pairs" || (layout === undefined && named !== undefined)) return pairs(named ?? ends);
   const matrix: MatrixLayout = { ...grid, kind: "matrix", side: texts[0] };
   if (layout === "matrix" || widthOf(body) < 3) return matrix;
   if (texts.length > 0) return areEnds(texts, body) ? pairs(texts) : matrix;
-  const values = body.map((row) => textsOf(row).slice(left));
   const hasLatency = headings.slice(2).some((heading) => Number.isFinite(latencyRank(heading)));
-  if (names !== undefined || !areNumberedPairs(values, hasLatency)) return matrix;
+  if (names !== undefined || !areNumberedPairs(values(), hasLatency)) return matrix;
   if (header === undefined && column === undefined)
     cells.note(
       `there is no header: the first two columns are taken for sites; "layout: matrix" takes them for latencies`,
@@ -63,8 +62,8 @@ function areNumberedPairs(rows: readonly string[][], hasLatency: boolean): boole
   const valuesOf = (row: readonly string[]) => row.map((text) => readLatency(plainNumber(text), 1) ?? 0);
   // A site's name can pass for such a heading, as "Central US" does for microseconds.
   if (hasLatency) return rows.length !== width || !looksLikeMatrix(rows.map(valuesOf));
-  if (rows.length > 1 && rows.length <= width && looksLikeMatrix(rows.map(valuesOf))) return false;
-  return new Set(ids).size <= rows.length + 1 && (width === 3 || rows.length > width);
+  if (new Set(ids).size > rows.length + 1 || (width !== 3 && rows.length <= width)) return false;
+  return rows.length === 1 || rows.length > width || !looksLikeMatrix(rows.map(valuesOf));
 }
 
 /** Columns with names or notes: no value in them, or mostly none. */
