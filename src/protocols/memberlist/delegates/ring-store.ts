@@ -1,8 +1,7 @@
 import type { Item } from "../../protocol.ts";
-import type { MemberContext } from "../context.ts";
 import { noise } from "../wire/filler.ts";
-import type { PacketPart, RingEntry, UserMessage, UserState } from "../wire/messages.ts";
-import { type Delegate, DelegateQueues } from "./delegate.ts";
+import type { RingEntry, UserMessage, UserState } from "../wire/messages.ts";
+import { Delegate } from "./delegate.ts";
 
 /** What an entry saves by sharing a message, such as the ring's key and the codec's name: 40 to 60 B as measured. */
 const sharedBytes = 50;
@@ -10,13 +9,10 @@ const sharedBytes = 50;
 /**
  * dskit's key-value store. An item is one instance's entry in a ring, and the key up to its first colon names the ring.
  * A node gossips its own updates before those that it forwards. Push/pull carries all entries, and whatever a merge
- * changes in one ring is forwarded as one message.
+ * changes in one ring is forwarded as one message. In its queues, even slots hold single entries, and odd ones
+ * batches.
  */
-export class RingStore implements Delegate {
-  readonly ackPayload = null;
-  readonly #context: MemberContext;
-  /** Even slots hold single entries, and odd ones batches. */
-  readonly #queues: DelegateQueues;
+export class RingStore extends Delegate {
   /** By slot. */
   readonly #held: (RingEntry | null)[] = [];
   /** The slots that it holds, in the order of their arrival. */
@@ -24,18 +20,9 @@ export class RingStore implements Delegate {
   /** What the odd slots were last given. */
   readonly #batches: (readonly RingEntry[])[] = [];
 
-  constructor(context: MemberContext, wake: () => void) {
-    this.#context = context;
-    this.#queues = new DelegateQueues(context, wake);
-  }
-
-  get isIdle(): boolean {
-    return this.#queues.isIdle;
-  }
-
   publish(item: Item): void {
     const { key, version, origin } = item;
-    const slot = this.#context.shared.slotOf(key);
+    const slot = this.context.shared.slotOf(key);
     const [ring = ""] = key.split(":", 1);
     const entry = {
       type: "user",
@@ -45,13 +32,13 @@ export class RingStore implements Delegate {
       bytes: noise(version, 1 + item.bytes),
       slot,
       ring,
-      seenBy: new Uint32Array(this.#context.host.nodes + 1),
+      seenBy: new Uint32Array(this.context.host.nodes + 1),
     } as const;
     this.#hold(entry);
-    if (this.#context.envelopes.hasRoomFor(entry)) {
-      this.#queues.offer(entry);
-      this.#queues.put("first", 2 * slot, entry);
-    } else this.#context.count("oversized");
+    if (this.context.envelopes.hasRoomFor(entry)) {
+      this.offer(entry);
+      this.put("first", 2 * slot, entry);
+    } else this.context.count("oversized");
   }
 
   receive(message: UserMessage, from: number): void {
@@ -59,12 +46,8 @@ export class RingStore implements Delegate {
     else if (this.#accept(message as RingEntry, from)) this.#forward(message as RingEntry);
   }
 
-  fill(parts: PacketPart[], room: number): void {
-    this.#queues.fill(parts, room);
-  }
-
   localState(): UserState {
-    const now = this.#context.host.now();
+    const now = this.context.host.now();
     const messages = this.#order.map((slot) => this.#held[slot] as RingEntry).filter(({ item }) => item.expires > now);
     const { length, saved } = packed(messages);
     return { messages, clock: 0, bytes: noise(0, length), saved };
@@ -83,7 +66,7 @@ export class RingStore implements Delegate {
 
   /** False unless the entry is news. */
   #accept(entry: RingEntry, from: number): boolean {
-    const { host } = this.#context;
+    const { host } = this.context;
     if (entry.seenBy[host.id] === host.life) return false;
     entry.seenBy[host.id] = host.life;
     const held = this.#held[entry.slot];
@@ -100,7 +83,7 @@ export class RingStore implements Delegate {
   }
 
   #forward(entry: RingEntry): void {
-    if (this.#context.envelopes.hasRoomFor(entry)) this.#queues.put("second", 2 * entry.slot, entry);
+    if (this.context.envelopes.hasRoomFor(entry)) this.put("second", 2 * entry.slot, entry);
   }
 
   #forwardTogether(entries: readonly RingEntry[]): void {
@@ -112,17 +95,17 @@ export class RingStore implements Delegate {
     const { length, saved } = packed(entries);
     const bytes = noise(first.clock, 1 + length);
     const message = { type: "user", item: null, origin: 0, clock: 0, bytes, batch: { entries, saved } } as const;
-    if (!this.#context.envelopes.hasRoomFor(message)) return;
+    if (!this.context.envelopes.hasRoomFor(message)) return;
     this.#dropCovered(new Set(entries.map(({ slot }) => slot)));
     let free = 0;
-    while (this.#queues.second.has(2 * free + 1)) free++;
+    while (this.queues.second.has(2 * free + 1)) free++;
     this.#batches[free] = entries;
-    this.#queues.put("second", 2 * free + 1, message);
+    this.put("second", 2 * free + 1, message);
   }
 
   /** A queued message is replaced only by one that covers all its instances. */
   #dropCovered(slots: ReadonlySet<number>): void {
-    const queue = this.#queues.second;
+    const queue = this.queues.second;
     for (const slot of slots) queue.delete(2 * slot);
     for (const [index, batch] of this.#batches.entries())
       if (batch.every(({ slot }) => slots.has(slot))) queue.delete(2 * index + 1);

@@ -5,7 +5,7 @@ import { typeByte } from "../wire/codec.ts";
 import { fillerBytes, fillerUuid } from "../wire/filler.ts";
 import type { PacketPart, UserMessage, UserState } from "../wire/messages.ts";
 import { MessagePackWriter } from "../wire/msgpack.ts";
-import { type Delegate, DelegateQueues } from "./delegate.ts";
+import { Delegate } from "./delegate.ts";
 
 const maxEventBytes = 512;
 /** How long a leaving node waits for its intent to be sent. */
@@ -22,10 +22,8 @@ const serfType = { leave: 0, join: 1, pushPull: 2, event: 3 } as const;
  * Serf: items are user events, which queue behind the intents to join and leave. Push/pull carries each member's clock
  * and the recent events.
  */
-export class SerfDelegate implements Delegate {
-  readonly ackPayload: Uint8Array;
-  readonly #context: MemberContext;
-  readonly #queues: DelegateQueues;
+export class SerfDelegate extends Delegate {
+  override readonly ackPayload: Uint8Array;
   readonly #writer = new MessagePackWriter();
   /** The Lamport time of each member's last intent, by id. */
   readonly #intents: Uint32Array;
@@ -37,14 +35,9 @@ export class SerfDelegate implements Delegate {
   #onLeaveSent: (() => void) | null = null;
 
   constructor(context: MemberContext, wake: () => void) {
-    this.#context = context;
-    this.#queues = new DelegateQueues(context, wake);
+    super(context, wake);
     this.#intents = new Uint32Array(context.host.nodes + 1);
     this.ackPayload = fillerBytes(`coordinate ${context.host.id}`, coordinateBytes);
-  }
-
-  get isIdle(): boolean {
-    return this.#queues.isIdle;
   }
 
   publish(item: Item): void {
@@ -54,9 +47,9 @@ export class SerfDelegate implements Delegate {
     writer.text("LTime").unsigned(clock).text("Name").text(name);
     const bytes = writer.text("Payload").raw(payload).take();
     const event = { type: "user", item, origin: item.origin, clock, bytes } as const;
-    if (bytes.length - 1 > maxEventBytes) this.#context.count("oversized");
+    if (bytes.length - 1 > maxEventBytes) this.context.count("oversized");
     else if (this.#witness(event)) {
-      this.#queues.offer(event);
+      this.offer(event);
       this.#queueEvent(event);
     }
   }
@@ -64,19 +57,19 @@ export class SerfDelegate implements Delegate {
   /** Consul wraps the payload in an envelope of its own, and prefixes the name. */
   #eventOf({ key, version, bytes }: Item): { name: string; payload: Uint8Array } {
     const payload = fillerBytes(`value ${version}`, bytes);
-    if (this.#context.options.delegate !== "consul") return { name: key, payload };
+    if (this.context.options.delegate !== "consul") return { name: key, payload };
     const writer = this.#writer.map(4).text("ID");
     writer.text(fillerUuid(`event ${version}`));
     writer.text("Name").text(key).text("p").raw(payload).text("v").unsigned(1);
     return { name: `consul:event:${key}`, payload: writer.take() };
   }
 
-  joined(): void {
+  override joined(): void {
     this.#announce("join");
   }
 
-  leave(done: () => void): void {
-    const { host, members, shared } = this.#context;
+  override leave(done: () => void): void {
+    const { host, members, shared } = this.context;
     shared.snapshots.clear(host.id);
     this.#announce("leave");
     this.#onLeaveSent = done;
@@ -90,10 +83,10 @@ export class SerfDelegate implements Delegate {
   }
 
   #announce(intent: "join" | "leave"): void {
-    const { host, codec } = this.#context;
+    const { host, codec } = this.context;
     const clock = this.#intentClock + 1;
     const writer = this.#writer.byte(typeByte.user).byte(serfType[intent]).map(2).text("LTime").unsigned(clock);
-    const bytes = writer.text("Node").text(codec.nameOf(this.#context.self)).take();
+    const bytes = writer.text("Node").text(codec.nameOf(this.context.self)).take();
     this.#receiveIntent({ type: "user", item: null, origin: host.id, clock, bytes });
   }
 
@@ -102,17 +95,17 @@ export class SerfDelegate implements Delegate {
       this.#receiveIntent(message);
       return;
     }
-    this.#context.host.deliver(message.item, from);
+    this.context.host.deliver(message.item, from);
     if (this.#witness(message)) this.#queueEvent(message);
   }
 
-  fill(parts: PacketPart[], room: number): void {
-    this.#queues.fill(parts, room);
-    if (this.#onLeaveSent !== null && !this.#queues.first.has(this.#context.host.id)) this.#leaveSent();
+  override fill(parts: PacketPart[], room: number): void {
+    super.fill(parts, room);
+    if (this.#onLeaveSent !== null && !this.queues.first.has(this.context.host.id)) this.#leaveSent();
   }
 
   localState(): UserState {
-    const { members, codec, identities } = this.#context;
+    const { members, codec, identities } = this.context;
     const messages = [...this.#recent.values()].flat();
     const writer = this.#writer.byte(serfType.pushPull).map(6).text("EventLTime").unsigned(this.#eventClock);
     writer.text("Events").array(recentTimes);
@@ -131,7 +124,7 @@ export class SerfDelegate implements Delegate {
   merge({ messages, clock }: UserState, from: number): void {
     this.#intentClock = Math.max(this.#intentClock, clock);
     for (const event of messages) {
-      if (event.item !== null) this.#context.host.deliver(event.item, from);
+      if (event.item !== null) this.context.host.deliver(event.item, from);
       this.#witness(event);
     }
   }
@@ -141,7 +134,7 @@ export class SerfDelegate implements Delegate {
     this.#intentClock = Math.max(this.#intentClock, clock);
     if (clock <= (this.#intents[origin] ?? 0)) return;
     this.#intents[origin] = clock;
-    this.#queues.put("first", origin, intent);
+    this.put("first", origin, intent);
   }
 
   /** Remembers an event; false if it is known, or too old to tell. */
@@ -156,6 +149,6 @@ export class SerfDelegate implements Delegate {
 
   /** Queues an event. In a full queue it replaces the oldest. */
   #queueEvent(event: UserMessage): void {
-    this.#queues.put("second", this.#queued++ % queueDepth, event);
+    this.put("second", this.#queued++ % queueDepth, event);
   }
 }
