@@ -20,12 +20,12 @@ export class Joiner {
   readonly #pushPull: PushPull;
   readonly #delegate: Delegate;
 
-  constructor(context: MemberContext, parts: { pushPull: PushPull; view: MemberView; delegate: Delegate }) {
+  constructor(context: MemberContext, pushPull: PushPull, view: MemberView, delegate: Delegate) {
     const { host, options } = context;
     this.#context = context;
-    this.#pushPull = parts.pushPull;
-    this.#delegate = parts.delegate;
-    if (options.reconnectInterval > 0) this.#reconnectLater(parts.view.failed);
+    this.#pushPull = pushPull;
+    this.#delegate = delegate;
+    if (options.reconnectInterval > 0) this.#reconnectLater(view.failed);
     if (isSerf(options)) this.#joinFromSnapshot();
     if (this.#seeds().length === 0) {
       // A DNS name that lists no other node yet will do so later.

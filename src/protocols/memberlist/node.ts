@@ -46,7 +46,7 @@ export class MemberlistNode implements Node<MemberlistMessage> {
     this.view = new MemberView(context, this.disseminator);
     this.#prober = new Prober(context, this.disseminator, this.view);
     this.#pushPull = new PushPull(context, this.view, delegate);
-    new Joiner(context, { pushPull: this.#pushPull, view: this.view, delegate });
+    new Joiner(context, this.#pushPull, this.view, delegate);
   }
 
   publish(item: Item): void {
@@ -116,12 +116,9 @@ export class MemberlistNode implements Node<MemberlistMessage> {
 
   /** A packet has at most one probe message, which comes first. */
   #answer(from: number, part: PacketPart | undefined): Blocked | null {
-    const { peers } = this.context;
+    const { peers, codec } = this.context;
     if (part?.type === "ping" && this.#isForSelf(part))
-      return this.disseminator.sendProbe(
-        peers.memberAt(from),
-        this.context.codec.ack(part.sequence, this.#delegate.ackPayload),
-      );
+      return this.disseminator.sendProbe(peers.memberAt(from), codec.ack(part.sequence, this.#delegate.ackPayload));
     if (part?.type === "ack") return this.#prober.ack(part);
     if (part?.type === "indirectPing") return this.#prober.help(peers.memberAt(from), part);
     if (part?.type === "nack") this.#prober.nack(part);

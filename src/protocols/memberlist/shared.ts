@@ -36,8 +36,6 @@ export class SharedByNodes {
 
   /** Numbers keys, so that a store is an array. Seeds may share the numbers: nothing may depend on their order. */
   slotOf(key: string): number {
-    const slot = this.#slots.get(key) ?? this.#slots.size;
-    this.#slots.set(key, slot);
-    return slot;
+    return this.#slots.getOrInsert(key, this.#slots.size);
   }
 }

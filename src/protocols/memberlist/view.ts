@@ -1,9 +1,10 @@
 // biome-ignore-all lint/style/noNonNullAssertion: a member table has three numbers for each member.
 
 import { second, type Time } from "../../kernel/time.ts";
+import type { Cancellable } from "../protocol.ts";
 import type { MemberContext } from "./context.ts";
 import type { Disseminator } from "./disseminator.ts";
-import { Suspicion } from "./suspicion.ts";
+import { type SuspicionBounds, suspicionBounds, suspicionTimeout } from "./scaling.ts";
 import { type MemberNews, type MemberTable, standing } from "./wire/messages.ts";
 
 /**
@@ -160,5 +161,43 @@ export class MemberView {
   #endSuspicion(subject: number): void {
     this.suspicions.get(subject)?.cancel();
     this.suspicions.delete(subject);
+  }
+}
+
+/** One node's suspicion of one member, which expires sooner the more other accusers confirm it. */
+class Suspicion {
+  readonly #context: MemberContext;
+  readonly #bounds: SuspicionBounds;
+  readonly #since: Time;
+  /** The first is no confirmation. */
+  readonly #accusers: number[];
+  readonly #expire: () => void;
+  #timer: Cancellable;
+
+  constructor(context: MemberContext, accuser: number, expire: () => void) {
+    this.#context = context;
+    this.#bounds = suspicionBounds(context.options, context.members.length);
+    this.#since = context.host.now();
+    this.#accusers = [accuser];
+    this.#expire = expire;
+    this.#timer = this.#startTimer();
+  }
+
+  /** Whether the accusation counts, and is therefore worth passing on. */
+  confirm(accuser: number): boolean {
+    if (this.#accusers.length > this.#bounds.expected || this.#accusers.includes(accuser)) return false;
+    this.#accusers.push(accuser);
+    this.#timer.cancel();
+    this.#timer = this.#startTimer();
+    return true;
+  }
+
+  cancel(): void {
+    this.#timer.cancel();
+  }
+
+  #startTimer(): Cancellable {
+    const end = this.#since + suspicionTimeout(this.#bounds, this.#accusers.length - 1);
+    return this.#context.host.after(Math.max(0, end - this.#context.host.now()), this.#expire);
   }
 }

@@ -7,12 +7,9 @@ import { type ConfiguredProgram, dskitProgram, programWith } from "./programs.ts
 type Option = keyof MemberlistOptions;
 
 /** For a program's preset, lines that `import` reads back; for the library's own presets, Go. */
-export function writeMemberlistConfiguration({
-  preset,
-  options: given,
-  chosen,
-}: ConfigurationToWrite): WrittenConfiguration {
-  const options = { ...routingDefaults, ...given } as MemberlistOptions;
+export function writeMemberlistConfiguration(toWrite: ConfigurationToWrite): WrittenConfiguration {
+  const { preset, chosen } = toWrite;
+  const options = { ...routingDefaults, ...toWrite.options } as MemberlistOptions;
   const usual: MemberlistOptions = {
     ...routingDefaults,
     ...memberlistPresets[preset as keyof typeof memberlistPresets].options,
@@ -26,9 +23,8 @@ export function writeMemberlistConfiguration({
   );
   const settings = wanted.flatMap((option) => {
     const name = names.get(option);
-    return name === undefined
-      ? []
-      : [{ name, value: options[option] ?? "", isDuration: memberlistOptions[option].type === "duration" }];
+    const isDuration = memberlistOptions[option].type === "duration";
+    return name === undefined ? [] : [{ name, value: options[option] ?? "", isDuration }];
   });
   const lacking = wanted.filter((option) => !names.has(option));
   const lines =
