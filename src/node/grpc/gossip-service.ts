@@ -3,25 +3,8 @@ import type { Gossip } from "../../gossip/gossip.ts";
 import type { RequestKind, Response } from "../../gossip/wire/messages.ts";
 import type { Codec } from "../../gossip/wire/wire.ts";
 import type { Intake } from "./intake.ts";
-import { paths } from "./paths.ts";
-import { PingService, type PingServiceOptions } from "./ping-service.ts";
-import type { RpcMethods, RpcStream, RpcStreamHandler } from "./rpc-calls.ts";
+import type { RpcStream, RpcStreamHandler } from "./rpc-calls.ts";
 import type { GrpcSink } from "./timer-activity.ts";
-
-export interface GossipServiceOptions extends PingServiceOptions {
-  readonly gossip: () => Pick<Gossip, "accept">;
-  readonly codec: Codec;
-  readonly intake: Intake;
-}
-
-/** The server side of a node: responds to pings, and accepts gossip streams. */
-export function gossipService({ gossip, codec, intake, ...options }: GossipServiceOptions): RpcMethods {
-  const pings = new PingService(options);
-  return {
-    unary: { [paths.ping]: (request, peer) => pings.answer(request, peer) },
-    streams: { [paths.gossip]: (stream) => serveGossip(stream, { gossip: gossip(), codec, intake }) },
-  };
-}
 
 /** Accepts a stream for the core. */
 export function serveGossip(

@@ -83,7 +83,7 @@ export function decodePing(bytes: Uint8Array): Ping {
     address: raw.addr,
     maxOffset: fromInt64(raw.max_offset_nanos),
     clusterId: new Uint8Array(raw.cluster_id),
-    version: readVersion(raw.server_version),
+    version: raw.server_version && versionFromMessage(raw.server_version),
     ...(raw.ping === "" ? {} : { text: raw.ping }),
     ...(raw.target_node_id === 0 ? {} : { targetId: raw.target_node_id }),
   };
@@ -103,7 +103,7 @@ export function decodePong(bytes: Uint8Array): Pong {
   const raw = decodeMessage<RawPong>("cockroach.rpc.PingResponse", bytes);
   return {
     time: fromInt64(raw.server_time),
-    version: readVersion(raw.server_version),
+    version: raw.server_version && versionFromMessage(raw.server_version),
     ...(raw.pong === "" ? {} : { text: raw.pong }),
   };
 }
@@ -128,10 +128,6 @@ function versionField(version: ServerVersion | null): object {
   if (version === null) return {};
   const { major, minor, patch, unstable } = version;
   return { server_version: { major_val: major, minor_val: minor, patch, unstable } };
-}
-
-function readVersion(raw: VersionMessage | null): ServerVersion | null {
-  return raw === null ? null : versionFromMessage(raw);
 }
 
 function encode(name: "cockroach.rpc.PingRequest" | "cockroach.rpc.PingResponse", message: object): Uint8Array {

@@ -138,13 +138,8 @@ export class MessageStream {
     this.#unsent -= bytes;
     this.#options.limits.budget.give(bytes);
     this.#stopWatching();
-    if (this.isBlocked) {
-      this.#watch();
-      return;
-    }
-    const waiting = this.#waiting;
-    this.#waiting = [];
-    for (const callback of waiting) callback();
+    if (this.isBlocked) this.#watch();
+    else for (const callback of this.#waiting.splice(0)) callback();
   }
 
   #watch(): void {

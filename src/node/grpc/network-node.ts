@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import type { ConnectionEvent, Observer } from "../../gossip/environment.ts";
+import type { Observer } from "../../gossip/environment.ts";
 import type { ExtensionSettings } from "../../gossip/extension/extension.ts";
 import { Gossip } from "../../gossip/gossip.ts";
 import type { PolicyFactory } from "../../gossip/policy/policy.ts";
@@ -11,10 +11,13 @@ import type { ClusterGuard } from "./cluster-guard.ts";
 import type { Credentials } from "./credentials.ts";
 import { ProcessEnvironment } from "./environment.ts";
 import { GossipClient } from "./gossip-client.ts";
-import { gossipService } from "./gossip-service.ts";
+import { serveGossip } from "./gossip-service.ts";
 import type { Handshake } from "./handshake.ts";
 import { defaultIntakeLimits, Intake, type IntakeLimits } from "./intake.ts";
 import type { Log, OnLimit } from "./log.ts";
+import { paths } from "./paths.ts";
+import { PingService } from "./ping-service.ts";
+import type { RpcMethods } from "./rpc-calls.ts";
 import { defaultClientOptions } from "./rpc-client.ts";
 import { defaultLimits, RpcServer, type ServerLimits } from "./rpc-server.ts";
 
@@ -82,19 +85,19 @@ export class NetworkNode {
       wallTime: () => node.environment.wallTime(),
       log,
     });
-    const introduction = () => node.handshake?.introduction();
-    const methods = gossipService({
-      gossip,
+    const pings = new PingService({
       nodeId: () => gossip().nodeId,
       clusterId,
-      codec,
-      intake,
-      introduction,
+      introduction: () => node.handshake?.introduction(),
       clockMeasured: (address, offsetMs) => {
         if (gossip().server.isConnected(address)) node.clockMeasured(address, offsetMs);
       },
       log,
     });
+    const methods: RpcMethods = {
+      unary: { [paths.ping]: (request, peer) => pings.answer(request, peer) },
+      streams: { [paths.gossip]: (stream) => serveGossip(stream, { gossip: gossip(), codec, intake }) },
+    };
     const server = new RpcServer({ methods, credentials, limits, silenceMs, log, onLimit });
     const listening = await server.listen(settings.listen);
     const node: NetworkNode = new NetworkNode(settings, { server, codec, intake, listening });
@@ -146,7 +149,7 @@ export class NetworkNode {
       policy: settings.policy,
       extension: settings.extension,
       environment: this.environment,
-      observer: new LoggingObserver(log),
+      observer: loggingObserver(log),
     });
   }
 
@@ -166,24 +169,19 @@ export class NetworkNode {
 }
 
 /** Logs what happens to connections. */
-class LoggingObserver implements Observer {
-  readonly #log: Log;
-
-  constructor(log: Log) {
-    this.#log = log;
-  }
-
-  connection(event: ConnectionEvent): void {
-    // The code is internal, and follows from the reason.
-    const { type, code: _, ...details } = { code: null, ...event };
-    this.#log("info", type, details);
-  }
-
-  // Neither is worth a log entry.
-  stored(): void {}
-  refused(): void {}
-  calledBack(): void {}
-  callbacksWait(): void {}
-  callbackStarted(): void {}
-  combined(): void {}
+function loggingObserver(log: Log): Observer {
+  return {
+    connection(event) {
+      // The code is internal, and follows from the reason.
+      const { type, code: _, ...details } = { code: null, ...event };
+      log("info", type, details);
+    },
+    // None of these is worth a log entry.
+    stored() {},
+    refused() {},
+    calledBack() {},
+    callbacksWait() {},
+    callbackStarted() {},
+    combined() {},
+  };
 }

@@ -38,12 +38,7 @@ export class PingService {
     const [offset, uncertainty] = [Number(ping.offset.offset) / 1e6, Number(ping.offset.uncertainty) / 1e6];
     this.#options.clockMeasured?.(ping.address, -Math.sign(offset) * Math.max(0, Math.abs(offset) - uncertainty));
     const time = BigInt(Date.now()) * 1_000_000n;
-    return encodePong({
-      time,
-      version: announcedVersion,
-      text: this.#replyTo(ping.text ?? ""),
-      isOfAnyCluster: true,
-    });
+    return encodePong({ time, version: announcedVersion, text: this.#replyTo(ping.text ?? ""), isOfAnyCluster: true });
   }
 
   #replyTo(text: string): string {
@@ -61,14 +56,7 @@ export class PingService {
     this.#maxOffset ??= maxOffset;
     if (maxOffset === this.#maxOffset || this.#hasWarned) return;
     this.#hasWarned = true;
-    const [theirs, others] = [maxOffset, this.#maxOffset].map((offset) => Number(offset / 1_000_000n)) as [
-      number,
-      number,
-    ];
-    this.#options.log("warning", "peers tolerate different clock offsets", {
-      peer,
-      maxOffsetMs: theirs,
-      othersMs: others,
-    });
+    const [maxOffsetMs, othersMs] = [Number(maxOffset / 1_000_000n), Number(this.#maxOffset / 1_000_000n)];
+    this.#options.log("warning", "peers tolerate different clock offsets", { peer, maxOffsetMs, othersMs });
   }
 }

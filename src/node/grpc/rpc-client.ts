@@ -166,9 +166,6 @@ export class RpcClient {
         stream.close(cancelled);
         reject(new Error(status.message ?? ""));
       }, timeout);
-      const readHeaders = (headers: IncomingHttpHeaders) => {
-        status ??= readStatus(headers);
-      };
       stream.on("error", ({ message }: Error) => {
         status ??= { code: statusCode.unavailable, message };
       });
@@ -177,7 +174,9 @@ export class RpcClient {
         reader.mayBeCompressed = headers["grpc-encoding"] === "snappy";
         this.#negotiate(headers);
       });
-      stream.on("trailers", readHeaders);
+      stream.on("trailers", (headers) => {
+        status ??= readStatus(headers);
+      });
       stream.on("data", (chunk: Buffer) => {
         try {
           reader.push(chunk);
@@ -193,7 +192,7 @@ export class RpcClient {
         if (response !== null && status?.code === statusCode.ok) resolve(response);
         else reject(new Error(status?.message ?? this.#silence));
       });
-      stream.end(this.#framed(request));
+      stream.end(withHead(this.#compresses ? compressFrames(request) : request, this.#compresses));
     });
   }
 
@@ -242,10 +241,6 @@ export class RpcClient {
   /** In TLS 1.3 a client learns only from the end of the connection that its certificate is refused. */
   get #silence(): string {
     return this.#options.identity === null ? "no answer" : "no answer; the peer may have refused the certificate";
-  }
-
-  #framed(message: Uint8Array): Uint8Array {
-    return withHead(this.#compresses ? compressFrames(message) : message, this.#compresses);
   }
 
   #fail(reason: string): void {
@@ -301,15 +296,14 @@ export class ClientStreamOfMessages {
     });
     // The server is done when it has sent a status. Its stream stays half open until this side ends it too.
     let isRead = false;
-    const read = (headers: IncomingHttpHeaders) => {
-      status ??= readStatus(headers);
-      if (isRead && status !== null) ended();
-    };
     stream.on("response", (headers) => {
       status = readResponse(headers);
       if (status !== null) ended();
     });
-    stream.on("trailers", read);
+    stream.on("trailers", (headers) => {
+      status ??= readStatus(headers);
+      if (isRead && status !== null) ended();
+    });
     stream.on("end", () => {
       isRead = true;
       if (status !== null) ended();

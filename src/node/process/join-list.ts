@@ -80,7 +80,6 @@ export class JoinList {
     if (matches(parseAddress(address)) || matches(boundTo)) return true;
     if (entry.port !== boundTo.port || !isAnyHost(boundTo)) return false;
     // Debian resolves a machine's own name to 127.0.1.1, which no interface lists.
-    if (isLoopback(host)) return true;
-    return ownHosts().includes(host);
+    return isLoopback(host) || ownHosts().includes(host);
   }
 }
