@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { compressSync } from "snappy";
 import { expect, test } from "vitest";
 import { defineScenario } from "../../src/index.ts";
-import { snappyBlockLength } from "../../src/node/compression/block-length.ts";
+import { snappyBlockLength } from "../../src/node/compression/framed-length.ts";
 import { filledValue } from "../../src/simulation/workload/filled-value.ts";
 
 test("block lengths are those of the native encoder, for text, noise and repetitions", () => {

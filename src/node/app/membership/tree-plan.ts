@@ -36,10 +36,7 @@ export function planMoves(members: readonly TreeMember[], limit: number): Map<nu
       addChild(target);
     }
     depths.set(id, depthOf(moves.get(id) ?? parent) + 1);
-    for (const name of names) {
-      if (!domains.has(name)) domains.set(name, []);
-      domains.get(name)?.push(id);
-    }
+    for (const name of names) domains.getOrInsert(name, []).push(id);
   }
   return moves;
 }

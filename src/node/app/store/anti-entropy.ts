@@ -100,16 +100,14 @@ export class AntiEntropy {
   }
 
   #auditOf(link: Neighbour): Audit {
-    const audit = this.#audits.get(link) ?? {
+    return this.#audits.getOrInsertComputed(link, () => ({
       open: allBuckets,
       suspect: 0,
       differences: new Int32Array(buckets),
       stamps: [],
       ticksLeft: betweenRequests,
       pause: firstPause,
-    };
-    this.#audits.set(link, audit);
-    return audit;
+    }));
   }
 
   #work(): void {
