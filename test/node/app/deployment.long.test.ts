@@ -1,9 +1,8 @@
 import { spawn } from "node:child_process";
 import dns from "node:dns";
 import { once } from "node:events";
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { connect, createServer } from "node:http2";
-import type { AddressInfo } from "node:net";
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http2";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -12,20 +11,15 @@ import { afterAll, afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { Info } from "../../../src/gossip/info.ts";
 import { later, never, type Stamp } from "../../../src/gossip/stamp.ts";
 import { encodeValue } from "../../../src/gossip/wire/checksum.ts";
-import { StampList } from "../../../src/gossip/wire/message-stamps.ts";
-import { makeRequest } from "../../../src/gossip/wire/messages.ts";
-import { Codec } from "../../../src/gossip/wire/wire.ts";
 import { withHead } from "../../../src/node/grpc/message-reader.ts";
-import { paths } from "../../../src/node/grpc/paths.ts";
 import type { Gossip, StartOptions } from "../../../src/node/index.ts";
 import { RealNode } from "../../../src/node/process/real-node.ts";
 import { settingsFrom } from "../../../src/node/process/settings.ts";
 import { freePort } from "../../free-port.ts";
-import { until } from "../grpc/support.ts";
+import { certificates, firstRequest, pem, rawStream, serve, until } from "../grpc/support.ts";
 import { start } from "./proxy.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "gossipsim-deployment-"));
-const certs = fileURLToPath(new URL("../grpc/certs/", import.meta.url));
 
 afterEach(() => void vi.restoreAllMocks());
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -43,17 +37,12 @@ function refusalOf(options: StartOptions): Promise<unknown> {
 
 /** Opens a gossip stream, and resolves to the trailers. */
 async function call(node: Gossip, body: Uint8Array | null, headers = {}) {
-  const session = connect(`http://${node.address}`);
-  const stream = session.request({
-    ":method": "POST",
-    ":path": paths.gossip,
-    "content-type": "application/grpc",
-    ...headers,
-  });
+  const stream = rawStream(node, headers);
+  const { session } = stream;
   if (body !== null) stream.end(body);
   const [trailers] = await once(stream.resume(), "trailers");
   await new Promise(setImmediate);
-  session.destroy();
+  session!.destroy();
   return trailers;
 }
 
@@ -72,8 +61,7 @@ function relayGoodbyes(
       "v2",
     );
   });
-  const request = makeRequest({ kind: "request-first", nodeId: 0, identity: null, stamps: new StampList([]), delta });
-  return call(node, withHead(new Codec("v2").encodeRequest(request), false));
+  return call(node, firstRequest({ nodeId: 0, delta }));
 }
 
 test.runIf(process.platform === "linux")(
@@ -125,11 +113,6 @@ test("a node without a name joins one of two named clusters, and is refused by t
   for (const node of named) expect(node.getInfo("owner")).toBe(node.id);
 });
 
-const pem = (ca: string, own: string) => {
-  const read = (name: string) => readFileSync(join(certs, name));
-  return { ca: read(`${ca}.crt`), cert: read(`${own}.crt`), key: read(`${own}.key`) };
-};
-
 test.runIf(process.platform === "linux")(
   "a certificate may name the service in place of the node's address",
   async () => {
@@ -147,13 +130,13 @@ test.runIf(process.platform === "linux")(
 
 test("certificates are replaced while a node runs: by setTls, or in their folder", async () => {
   const certsDir = join(folder, "certs");
-  cpSync(certs, certsDir, { recursive: true });
+  cpSync(certificates, certsDir, { recursive: true });
   const [given, watched] = [await start({ tls: pem("ca", "node") }), await start({ certsDir })];
   const tls = pem("split/ca", "split/client.node");
   for (const { address } of [given, watched]) expect(await refusalOf({ tls, join: [address] })).toMatch(/certificate/);
   expect(() => given.setTls({ ...tls, key: "none" })).toThrow("tls: the certificates cannot be used");
   given.setTls(pem("split/ca-client", "split/node"));
-  cpSync(join(certs, "split"), certsDir, { recursive: true });
+  cpSync(join(certificates, "split"), certsDir, { recursive: true });
   await until(() => given.members().length === 2 && watched.members().length === 2);
 });
 
@@ -181,9 +164,7 @@ test("an answer that is not gRPC is reported by its HTTP status", async () => {
   const server = createServer((_, response) =>
     response.writeHead(503, { "content-type": "text/plain" }).end("no upstream"),
   );
-  onTestFinished(() => void server.close());
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  const reason = await refusalOf({ join: [`127.0.0.1:${(server.address() as AddressInfo).port}`] });
+  const reason = await refusalOf({ join: [await serve(server)] });
   expect(reason).toBe("ping failed: not a gRPC answer: HTTP status 503, content type text/plain");
 });
 

@@ -1,35 +1,26 @@
 import { randomBytes } from "node:crypto";
-import { connect } from "node:http2";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { flagId, flags } from "../../../src/gossip/extension/flags.ts";
 import { Info } from "../../../src/gossip/info.ts";
 import { never } from "../../../src/gossip/stamp.ts";
 import { StampList } from "../../../src/gossip/wire/message-stamps.ts";
-import { makeRequest } from "../../../src/gossip/wire/messages.ts";
-import { Codec } from "../../../src/gossip/wire/wire.ts";
-import { withHead } from "../../../src/node/grpc/message-reader.ts";
-import { paths } from "../../../src/node/grpc/paths.ts";
 import type { Gossip } from "../../../src/node/index.ts";
 import type { RealNode } from "../../../src/node/process/real-node.ts";
-import { until } from "../grpc/support.ts";
+import { firstRequest, rawStream, until } from "../grpc/support.ts";
 import { start } from "./proxy.ts";
 
 /** A peer that reads everything, and sends only what it is told to. */
 function mockPeer(node: Gossip) {
-  const session = connect(`http://${node.address}`, { maxSessionMemory: 1024 }).on("error", () => {});
-  const stream = session.request({ ":method": "POST", ":path": paths.gossip, "content-type": "application/grpc" });
-  onTestFinished(() => session.destroy());
+  const stream = rawStream(node);
   const peer = {
     received: 0,
     reason: "",
     send(bits: number, delta: Info[] = []) {
       const stamps = new StampList(bits === 0 ? [] : [[flagId, bits]]);
-      const request = makeRequest({ kind: "request-first", nodeId: 66, identity: null, stamps, delta });
-      const bytes = withHead(new Codec("v2").encodeRequest(request), false);
-      return new Promise((resolve) => stream.write(bytes, resolve));
+      return new Promise((resolve) => stream.write(firstRequest({ stamps, delta }), resolve));
     },
   };
-  stream.on("data", ({ length }) => (peer.received += length)).on("error", () => {});
+  stream.on("data", ({ length }) => (peer.received += length));
   stream.on("trailers", (trailers) => (peer.reason = decodeURIComponent(trailers["grpc-message"])));
   return peer;
 }

@@ -1,15 +1,14 @@
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Simulation } from "../../../src/index.ts";
 import type { App, StartOptions } from "../../../src/node/index.ts";
 import { folderWith } from "../../cli/support.ts";
-import { until } from "../grpc/support.ts";
+import { certificates, until } from "../grpc/support.ts";
 import { crash } from "./clusters.ts";
 import { start } from "./proxy.ts";
 
-const certs = fileURLToPath(new URL("../grpc/certs/dated/", import.meta.url));
+const certs = join(certificates, "dated");
 const read = (name: string) => readFileSync(join(certs, name), "utf8");
 const tlsOf = (name: string) => ({ ca: read("ca.crt"), key: read("node.key"), cert: read(`${name}.crt`) });
 const expired = "the node's TLS certificate expired at 2021-01-01T00:00:00.000Z, so new connections will fail";

@@ -1,9 +1,9 @@
-import { once } from "node:events";
-import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { connect, createServer, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { onTestFinished } from "vitest";
 import { Gossip, type StartOptions } from "../../../src/node/index.ts";
 import type { RealNode } from "../../../src/node/process/real-node.ts";
+import { serve } from "../grpc/support.ts";
 
 /** Starts a node for one test. By default no member fails, however busy the machine is. */
 export async function start(options: StartOptions = {}): Promise<Gossip> {
@@ -44,9 +44,9 @@ export async function throttlingProxy({
     pipe(near, far);
     pipe(far, near);
   });
-  await once(server.listen(0, "127.0.0.1"), "listening");
+  const address = await serve(server);
   const proxy = {
-    address: `127.0.0.1:${(server.address() as AddressInfo).port}`,
+    address,
     isCut: false,
     bytes: 0,
     cut(isCut = true) {
@@ -60,9 +60,6 @@ export async function throttlingProxy({
       return node;
     },
   };
-  onTestFinished(() => {
-    proxy.cut();
-    server.close();
-  });
+  onTestFinished(() => proxy.cut());
   return proxy;
 }

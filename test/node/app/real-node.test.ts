@@ -1,16 +1,14 @@
 import { randomUUID } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { type AddressInfo, createServer, type Socket } from "node:net";
+import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { Gossip, IdCollisionError, limits, type StartOptions } from "../../../src/node/index.ts";
 import { run } from "../../package/support.ts";
-import { until } from "../grpc/support.ts";
+import { certificates, pem, serve, until } from "../grpc/support.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "gossipsim-node-"));
-const certificates = fileURLToPath(new URL("../grpc/certs/", import.meta.url));
 const nodes: Gossip[] = [];
 
 afterEach(async () => {
@@ -152,12 +150,10 @@ test("the address file has every member as soon as the node lists it", { tags: "
 });
 
 test("with mutual TLS a node lets in those with a certificate of its CA, and no others", { tags: "slow" }, async () => {
-  const read = (name: string) => readFileSync(join(certificates, name));
-  const tls = (user: string) => ({ ca: read("ca.crt"), cert: read(`${user}.crt`), key: read(`${user}.key`) });
-  const a = await start({ tls: tls("node") });
+  const a = await start({ tls: pem("ca", "node") });
   const events: string[] = [];
   const plain = await start({ join: [a.address], log: (_, event) => events.push(event) });
-  const b = await start({ tls: tls("client.eve"), join: [a.address] });
+  const b = await start({ tls: pem("ca", "client.eve"), join: [a.address] });
   await until(() => a.members().some(({ id }) => id === b.id) && events.includes("hung-up"));
   expect([a.members().length, plain.members().length]).toEqual([2, 1]);
 });
@@ -183,10 +179,9 @@ test("an async callback that rejects is an error event", async () => {
 test("stop leaves nothing open, not even a dial that gets no answer", { tags: "slow" }, async () => {
   const sockets: Socket[] = [];
   const silent = createServer({ allowHalfOpen: true }, (socket) => sockets.push(socket.on("error", () => {})));
-  await new Promise<void>((resolve) => silent.listen(0, "127.0.0.1", resolve));
   const program = `
     import { Gossip } from ${JSON.stringify(new URL("../../../dist/bundle/gossip.js", import.meta.url).href)};
-    const silent = ["127.0.0.1:${(silent.address() as AddressInfo).port}"];
+    const silent = ["${await serve(silent)}"];
     const waiting = [await Gossip.start({ join: silent }), await Gossip.start({ join: silent, certsDir: ${JSON.stringify(certificates)} })];
     const a = await Gossip.start();
     const b = await Gossip.start({ join: [a.address] });
@@ -198,6 +193,5 @@ test("stop leaves nothing open, not even a dial that gets no answer", { tags: "s
     console.log(process.getActiveResourcesInfo().filter((kind) => /TCP|Timeout|TLS/.test(kind)).join() || "nothing");`;
   const outcome = await run(folder, "node", ["--input-type=module", "-e", program]);
   for (const socket of sockets) socket.destroy();
-  silent.close();
   expect(outcome).toEqual({ code: 0, out: "nothing\n", err: "" });
 });

@@ -1,11 +1,10 @@
 import dns from "node:dns";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { createServer as createHttp2Server } from "node:http2";
-import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { connect, createServer, type Socket } from "node:net";
 import { pipeline } from "node:stream";
 import { createServer as createTlsServer } from "node:tls";
-import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { afterEach, describe, expect, test, vi } from "vitest";
 import { parseAddress } from "../../../src/node/grpc/address.ts";
 import { paths } from "../../../src/node/grpc/paths.ts";
 import { defaultLimits } from "../../../src/node/grpc/rpc-server.ts";
@@ -13,7 +12,7 @@ import type { Gossip, StartOptions } from "../../../src/node/index.ts";
 import type { RealNode } from "../../../src/node/process/real-node.ts";
 import { folderWith } from "../../cli/support.ts";
 import { freeAddress, freePort } from "../../free-port.ts";
-import { listeningNode, until } from "../grpc/support.ts";
+import { listeningNode, pem, serve, until } from "../grpc/support.ts";
 import { crash } from "./clusters.ts";
 import { start, throttlingProxy } from "./proxy.ts";
 
@@ -28,11 +27,8 @@ const failLookups = (code: string) =>
 const loopback = [{ address: "127.0.0.1", family: 4 }] as never;
 
 /** The address of a TCP server, for one test. */
-async function serving(handle: (socket: Socket) => void): Promise<string> {
-  const server = createServer((socket) => handle(socket.on("error", () => {})));
-  onTestFinished(() => void server.close());
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  return `127.0.0.1:${(server.address() as AddressInfo).port}`;
+function serving(handle: (socket: Socket) => void): Promise<string> {
+  return serve(createServer((socket) => handle(socket.on("error", () => {}))));
 }
 
 /** Starts a node that is in its own join list, and so may found a cluster. */
@@ -103,9 +99,7 @@ describe("a node founds no cluster", () => {
     expect(await Promise.all([node, follower, last].map(read))).toEqual(["chosen", "chosen", "chosen"]);
   });
 
-  const pem = (name: string) => readFileSync(new URL(`../grpc/certs/${name}`, import.meta.url));
-  const tls = { ca: pem("ca.crt"), cert: pem("node.crt"), key: pem("node.key") };
-  const foreign = { ca: pem("split/ca.crt"), cert: pem("split/node.crt"), key: pem("split/node.key") };
+  const [tls, foreign] = [pem("ca", "node"), pem("split/ca", "split/node")];
 
   test.each([
     ["has no cluster name", {}, { cluster: "shop" }],
@@ -364,7 +358,6 @@ test("a cluster restarts from its address files alone", async () => {
 
 test("a peer that sends GOAWAY with a stream open, and falls silent, is dropped", async () => {
   const { node, lines } = await listeningNode({ silenceMs: 500 });
-  onTestFinished(() => node.stop());
   const frame = (type: number, flags: number, stream: number, body: Buffer) =>
     Buffer.concat([Buffer.of(0, 0, body.length, type, flags, 0, 0, 0, stream), body]);
   const headers = {

@@ -1,35 +1,22 @@
 import { once } from "node:events";
-import { type ClientHttp2Session, connect, type OutgoingHttpHeaders } from "node:http2";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { noStamps } from "../../../src/gossip/wire/message-stamps.ts";
-import { makeRequest } from "../../../src/gossip/wire/messages.ts";
-import { Codec } from "../../../src/gossip/wire/wire.ts";
+import type { OutgoingHttpHeaders } from "node:http2";
+import { beforeEach, describe, expect, test } from "vitest";
 import { decodePong, encodePing, unmeasured } from "../../../src/node/grpc/heartbeat.ts";
 import { withHead } from "../../../src/node/grpc/message-reader.ts";
 import type { NetworkNode } from "../../../src/node/grpc/network-node.ts";
 import { paths } from "../../../src/node/grpc/paths.ts";
-import { listeningNode } from "./support.ts";
+import { firstRequest, listeningNode, rawStream } from "./support.ts";
 
 // A node's server as other programs see it: by gRPC's specification, and by the checks of CockroachDB's pings.
 
 let node: NetworkNode;
-let session: ClientHttp2Session;
 
 beforeEach(async () => {
   ({ node } = await listeningNode({ nodeId: 5 }));
-  session = connect(`http://${node.address}`);
-});
-
-afterEach(async () => {
-  session.destroy();
-  await node.stop();
 });
 
 function open(path: string, headers: OutgoingHttpHeaders = {}) {
-  const stream = session.request(
-    { ":method": "POST", ":path": path, "content-type": "application/grpc", ...headers },
-    { endStream: false },
-  );
+  const stream = rawStream(node, { ":path": path, ...headers });
   const fields: Record<string, unknown> = {};
   const chunks: Buffer[] = [];
   for (const event of ["response", "trailers"]) stream.on(event, (more) => Object.assign(fields, more));
@@ -50,11 +37,7 @@ function ping(more: { text?: string; targetId?: number } = {}): Uint8Array {
   return withHead(encodePing({ ...fields, ...more }), false);
 }
 
-function firstRequest(): Uint8Array {
-  const identity = { address: "", clusterId: new Uint8Array(16) };
-  const request = makeRequest({ kind: "request-first", nodeId: 0, identity, stamps: noStamps, delta: [] });
-  return withHead(new Codec("v2").encodeRequest(request), false);
-}
+const request = firstRequest({ nodeId: 0, identity: { address: "", clusterId: new Uint8Array(16) } });
 
 describe("a ping", () => {
   test("gets its text back, a version above that of development builds, and the end of the comparison of cluster names", async () => {
@@ -93,18 +76,18 @@ test.each([10, 1_000_000])(
   "a stream that half-closes after one request gets the infos, here %i bytes",
   async (size) => {
     node.gossip.addInfo("wanted", new Uint8Array(size), 0);
-    const { fields, body } = await call(paths.gossip, firstRequest());
+    const { fields, body } = await call(paths.gossip, request);
     expect([fields["grpc-status"], body.includes("wanted"), body.length > size]).toEqual(["0", true, true]);
   },
 );
 
 test("a stream that ends within a message is an error", { tags: "slow" }, async () => {
-  expect((await call(paths.gossip, firstRequest().subarray(0, 7))).fields["grpc-status"]).toBe("13");
+  expect((await call(paths.gossip, request.subarray(0, 7))).fields["grpc-status"]).toBe("13");
 });
 
 test("a server that stops ends its streams with UNAVAILABLE", async () => {
   const { stream, answer } = open(paths.gossip);
-  stream.write(firstRequest());
+  stream.write(request);
   await once(stream, "data");
   void node.stop();
   expect((await answer).fields["grpc-status"]).toBe("14");

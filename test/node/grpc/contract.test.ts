@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, test } from "vitest";
 import type { CockroachNode } from "../../../src/cockroach/node.ts";
 import { cockroachCode } from "../../../src/cockroach/protocol.ts";
 import type { Activity, ClientStreamHandler, Environment } from "../../../src/gossip/environment.ts";
@@ -24,7 +24,6 @@ interface Place {
   until(condition: () => boolean): Promise<void>;
   /** Lets time pass, by the clock of the nodes. */
   wait(nanoseconds: number): Promise<void>;
-  leave(): Promise<void>;
 }
 
 function simulated(): Promise<Place> {
@@ -43,7 +42,6 @@ function simulated(): Promise<Place> {
     async wait(nanoseconds) {
       scheduler.run(scheduler.now + nanoseconds);
     },
-    async leave() {},
   });
 }
 
@@ -57,9 +55,6 @@ async function real(): Promise<Place> {
     perform: (action) => action(),
     until,
     wait: (nanoseconds) => new Promise((resolve) => setTimeout(resolve, nanoseconds / 1e6)),
-    async leave() {
-      await Promise.all(nodes.map((node) => node.stop()));
-    },
   };
 }
 
@@ -77,8 +72,6 @@ describe.each([
     place = await enter();
     passes = [];
   });
-
-  afterEach(() => place.leave());
 
   test("runs a loop once for all pending signals, and never synchronously", async () => {
     const loop = newLoop();

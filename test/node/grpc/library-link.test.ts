@@ -1,14 +1,13 @@
 import { once } from "node:events";
-import { connect, createServer } from "node:http2";
-import type { AddressInfo } from "node:net";
-import { expect, onTestFinished, test } from "vitest";
+import { createServer } from "node:http2";
+import { expect, test } from "vitest";
 import { announcedVersion, encodePong } from "../../../src/node/grpc/heartbeat.ts";
 import { withHead } from "../../../src/node/grpc/message-reader.ts";
 import { ifShorterHeader } from "../../../src/node/grpc/message-stream.ts";
 import { paths } from "../../../src/node/grpc/paths.ts";
 import type { RealNode } from "../../../src/node/process/real-node.ts";
 import { start, throttlingProxy } from "../app/proxy.ts";
-import { until } from "./support.ts";
+import { rawStream, serve, until } from "./support.ts";
 
 test.for([
   { peer: "CockroachDB", text: "cluster?", isLibrary: false },
@@ -31,13 +30,12 @@ test.for([
       stream.resume().end(withHead(encodePong({ time: 0n, version: announcedVersion, text }), false));
     });
   });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  onTestFinished(() => void server.close());
+  const address = await serve(server);
   const node = await start({ cluster: "link", failureTimeout: "600 ms" });
   await node.ready();
   const hasPinged = ({ calls, frames }: (typeof links)[number]) => (isLibrary ? calls + frames : calls) >= 3;
   await until(() => {
-    (node as RealNode).platform.dial(`127.0.0.1:${(server.address() as AddressInfo).port}`);
+    (node as RealNode).platform.dial(address);
     return links.some(hasPinged);
   });
   const { calls, hasHeader, isCompressed } = links.find(hasPinged)!;
@@ -47,15 +45,7 @@ test.for([
 test.for([false, true])("a server compresses a short message unless told otherwise (%s)", async (isTold) => {
   // It has no infos, so its first response is short.
   const node = await start({ join: [(await throttlingProxy()).address] });
-  const session = connect(`http://${node.address}`);
-  onTestFinished(() => session.destroy());
-  const stream = session.request({
-    ":method": "POST",
-    ":path": paths.gossip,
-    "content-type": "application/grpc",
-    "grpc-encoding": "snappy",
-    ...(isTold && { [ifShorterHeader]: "1" }),
-  });
+  const stream = rawStream(node, { "grpc-encoding": "snappy", ...(isTold && { [ifShorterHeader]: "1" }) });
   stream.write(withHead(new Uint8Array(), false));
   const [[flag]] = await once(stream, "data");
   expect(flag).toBe(isTold ? 0 : 1);

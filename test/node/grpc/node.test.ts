@@ -1,6 +1,5 @@
 import { get as httpGet, type IncomingMessage } from "node:http";
 import { text } from "node:stream/consumers";
-import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import type { Credentials } from "../../../src/node/grpc/credentials.ts";
 import { readClientIdentity, readNodeCredentials } from "../../../src/node/process/certificates.ts";
@@ -8,7 +7,7 @@ import { observeInfoStatus } from "../../../src/tools/import/cockroach/info-stat
 import { ClusterObserver } from "../../../src/tools/import/cockroach/observer.ts";
 import { gossipsim } from "../../cli/support.ts";
 import { addressOf, type Running, runNode } from "./node-process.ts";
-import { listeningNode, until } from "./support.ts";
+import { certificates, listeningNode, until } from "./support.ts";
 
 /** What the node answers over HTTP. */
 async function get(node: Running, path: string): Promise<Response> {
@@ -96,8 +95,6 @@ test("an interrupted node announces that it is draining before it leaves", { tag
   expect((await stopped).code).toBe(0);
   await founder.line("left");
 });
-
-const certificates = fileURLToPath(new URL("certs/", import.meta.url));
 
 test("with certificates, nodes use TLS, and clients without a certificate for node or root are refused", {
   tags: "slow",

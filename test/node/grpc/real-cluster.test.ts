@@ -1,4 +1,4 @@
-import { afterEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { releases } from "../../../src/gossip/releases/versions.ts";
 import { encodeNodeDescriptor } from "../../../src/gossip/wire/descriptors.ts";
 import type { NetworkNode } from "../../../src/node/grpc/network-node.ts";
@@ -10,8 +10,6 @@ import { descriptorOf, listeningNode, until } from "./support.ts";
 // `gossipsim node --join` in a cluster that stands in for CockroachDB's: node 1 has stores 1 and 2, and nodes 2 and 3 share an address.
 
 let real: NetworkNode;
-
-afterEach(() => real.stop());
 
 const store = Uint8Array.of(8, 2);
 

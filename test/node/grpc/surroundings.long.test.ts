@@ -1,13 +1,13 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:http2";
-import { type AddressInfo, Socket } from "node:net";
+import { Socket } from "node:net";
 import { createInterface } from "node:readline";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { defaultClientOptions, RpcClient } from "../../../src/node/grpc/rpc-client.ts";
-import { freePort } from "../../free-port.ts";
+import { freeAddress } from "../../free-port.ts";
 import { start } from "../app/proxy.ts";
-import { until } from "./support.ts";
+import { serve, until } from "./support.ts";
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -19,10 +19,7 @@ test("a client stops compressing for a server that only answers UNIMPLEMENTED", 
     stream.respond(head, { waitForTrailers: true });
     stream.on("wantTrailers", () => stream.sendTrailers({ "grpc-status": 0 })).pipe(stream);
   });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  const { port } = server.address() as AddressInfo;
-  const client = new RpcClient(`127.0.0.1:${port}`, defaultClientOptions, { connected() {}, disconnected() {} });
-  onTestFinished(() => void server.close());
+  const client = new RpcClient(await serve(server), defaultClientOptions, { connected() {}, disconnected() {} });
   onTestFinished(() => client.close());
   expect([...(await client.call("/Echo/Echo", Uint8Array.of(7), 600_000))]).toEqual([7]);
 });
@@ -30,7 +27,7 @@ test("a client stops compressing for a server that only answers UNIMPLEMENTED", 
 test.each(["EMFILE", "ENOBUFS", "EADDRNOTAVAIL"])("a seed whose dials fail with %s waits, then joins", async (code) => {
   const first = await start();
   first.addInfo("limit", 500);
-  const listen = `127.0.0.1:${await freePort()}`;
+  const listen = await freeAddress();
   const connect = vi.spyOn(Socket.prototype, "connect").mockImplementation(function (this: Socket) {
     setImmediate(() => this.destroy(Object.assign(new Error(code), { code, syscall: "connect" })));
     return Object.assign(this, { connecting: true });
