@@ -40,11 +40,8 @@ function expectMean(values: number[], expected: number, rounding: number) {
 test("push takes log2 n + ln n + 1.1 rounds", { tags: "slow" }, () => {
   const runs = spread("{ module: push.mjs }", 256, 28, isRelease ? 1000 : 80);
   expect(runs.every(({ reached }) => reached === 256)).toBe(true);
-  expectMean(
-    runs.map(({ rounds }) => rounds),
-    14.65,
-    0.05,
-  );
+  const rounds = runs.map((one) => one.rounds);
+  expectMean(rounds, 14.65, 0.05);
 });
 
 test("push-pull takes log3 n + log2 ln n rounds, and a constant more", { tags: "slow" }, () => {
@@ -74,12 +71,8 @@ test.each([
   [4, 0.0036, 0.00005],
   [5, 0.0012, 0.00005],
 ])("rumour mongering with k = %i leaves Demers' residue of %f", { tags: "slow" }, (k, residue, rounding) => {
-  const runs = spread(
-    `{ module: rumour.mjs, options: { k: ${k} } }`,
-    1000,
-    32,
-    isRelease ? (k === 1 ? 1000 : 200) : 10,
-  );
+  const seeds = isRelease ? (k === 1 ? 1000 : 200) : 10;
+  const runs = spread(`{ module: rumour.mjs, options: { k: ${k} } }`, 1000, 32, seeds);
   const residues = runs.map(({ reached }) => 1 - reached / 1000);
   expectMean(residues, residue, rounding);
   if (k === 1) expectMean(residues, residueOfOnePush(1000), 0);

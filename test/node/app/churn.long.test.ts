@@ -2,9 +2,7 @@ import { expect, test } from "vitest";
 import type { App, AppHost } from "../../../src/node/app/interface.ts";
 import { unixTimeOf } from "../../../src/node/app/time.ts";
 import { repairsDuring } from "../histories/coverage.ts";
-import { watch } from "./watch.ts";
-
-const upTo = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
+import { upTo, watch } from "./watch.ts";
 
 const zones = (nodes: number) => ({
   cluster: { nodes, placement: "round-robin", start: { within: "2 s", order: "ids" } },

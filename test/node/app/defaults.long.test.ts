@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { Gossip, type StartOptions } from "../../../src/node/index.ts";
 import { freeAddress } from "../../free-port.ts";
 import { until } from "../grpc/support.ts";
@@ -64,8 +64,7 @@ test("stop hands over a write from before ready", async () => {
 });
 
 test.each(["has no peer", "founds a cluster alone"])("a script that %s warns of its lost write", async (what) => {
-  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
+  using warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   const address = await freeAddress();
   const script = await Gossip.start(what === "has no peer" ? { join: [address] } : { listen: address });
   script.addInfo("limit", 10);
@@ -82,8 +81,7 @@ test.each([
   await until(() => node.members().length === 2);
   await end(peer);
   await until(() => node.metrics().gauges.outgoingConnections + node.metrics().gauges.incomingConnections === 0);
-  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
+  using warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   node.addInfo("limit", 20);
   await node.stop();
   expect(warn.mock.calls.filter(([text]) => `${text}`.includes("the last writes"))).toHaveLength(count);

@@ -10,18 +10,19 @@ const cutOff = (side: number[], from: number, to: number) => ({
   for: `${to - from} min`,
 });
 
+const scenarioOf = (duration: string, faults: object[], failureTimeout = "5 min") => ({
+  duration,
+  cluster: { nodes: 5, join: { first: 3 } },
+  workload: [{ appKeys: ["*"], failureTimeout }],
+  protocol: { stallInterval: "20 s", bootstrapInterval: "20 s" },
+  faults,
+});
+
 /** What the nodes hold after five hours, which outlast tombstones here. Only the first process of each runs the application. */
 function valuesAfter(faults: object[], app: App) {
   withShortRetention();
   const started = new Set<number>();
-  const scenario = {
-    duration: "5 h",
-    cluster: { nodes: 5, join: { first: 3 } },
-    workload: [{ appKeys: ["*"], failureTimeout: "5 min" }],
-    protocol: { stallInterval: "20 s", bootstrapInterval: "20 s" },
-    faults,
-  };
-  const { nodes } = watch(scenario, (node, host) => {
+  const { nodes } = watch(scenarioOf("5 h", faults), (node, host) => {
     if (!started.has(node.id)) app(node, host);
     started.add(node.id);
   });
@@ -87,13 +88,8 @@ test.each([
   const { hours, remover, writer, failureTimeout } = given;
   // In the long runs, earlier removals become overdue just before the partition heals.
   const from = hours === 24 ? 26.5 * 60 : 1;
-  const scenario = {
-    duration: `${from + 60 * hours + 40} min`,
-    cluster: { nodes: 5, join: { first: 3 } },
-    workload: [{ appKeys: ["*"], failureTimeout }],
-    protocol: { stallInterval: "20 s", bootstrapInterval: "20 s" },
-    faults: [cutOff([4, 5], from, from + 60 * hours)],
-  };
+  const faults = [cutOff([4, 5], from, from + 60 * hours)];
+  const scenario = scenarioOf(`${from + 60 * hours + 40} min`, faults, failureTimeout);
   const { nodes } = watch(scenario, (node, host) => {
     node.removeInfo(`earlier:${node.id}`);
     if (node.id === writer) host.after(`${60 * from + 10} s`, () => node.addInfo("k", "older"));

@@ -97,11 +97,7 @@ test("a baseline notices that the application sends more, and a report has none 
   });
   await gossipsim(folder, ["run", "s.yaml", "--allow-code", "--no-charts", "--no-html"]);
   const report = readFileSync(join(folder, "reports/coded/report.json"), "utf8");
-  expect([report.includes("app.mjs"), report.includes('"key": "name"'), report.includes("padEnd")]).toEqual([
-    true,
-    true,
-    false,
-  ]);
+  expect(["app.mjs", '"key": "name"', "padEnd"].map((text) => report.includes(text))).toEqual([true, true, false]);
 });
 
 test.each([

@@ -55,10 +55,9 @@ test.each<[object, string]>([
 });
 
 test("a message is not decoded to check it", () => {
-  const decode = vi.spyOn(type, "decode");
+  using decode = vi.spyOn(type, "decode");
   codec.encode({ child: { count: 1 } });
   expect(decode).not.toHaveBeenCalled();
-  decode.mockRestore();
 });
 
 test("a generated class is checked by the names on its prototype", () => {

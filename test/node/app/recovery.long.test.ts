@@ -6,13 +6,12 @@ import { settingsFrom } from "../../../src/node/process/settings.ts";
 import { printScenario } from "../../../src/scenario/print.ts";
 import { resolvedValues } from "../../scenario/support.ts";
 import { withShortRetention } from "./older-records.ts";
-import { cluster, watch } from "./watch.ts";
+import { cluster, upTo, watch } from "./watch.ts";
 
 afterEach(() => void vi.restoreAllMocks());
 
 const valuesOf = (nodes: Map<number, GossipNode>) =>
   [...nodes.values()].map((node) => Object.fromEntries(node.getInfos("")));
-const upTo = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
 const verdictOf = async (more: object, app: App) =>
   (await simulateAll(cluster({ ...more, expect: { invariants: "converge" } }), { app })).verdicts[0];
 
@@ -57,16 +56,7 @@ test("converge is met by busy writers, and fails with the key when nodes disagre
 });
 
 test("sides that were apart for longer than tombstones are kept lose no write, and bring nothing back", () => {
-  const faults = [
-    {
-      partition: [
-        [1, 2, 3],
-        [4, 5],
-      ],
-      at: "3 min",
-      for: "4 h",
-    },
-  ];
+  const faults = [{ partition: [["1-3"], ["4-5"]], at: "3 min", for: "4 h" }];
   const slow = {
     workload: [{ appKeys: ["*"], failureTimeout: "5 min" }],
     protocol: { stallInterval: "20 s", bootstrapInterval: "20 s" },
@@ -175,15 +165,7 @@ test("after a partition, a cluster returns to one link and under 600 B/s per nod
 });
 
 test("large values on fast links do not delay the detection of a partition", () => {
-  const faults = [
-    {
-      at: "10 s",
-      partition: [
-        [1, 2],
-        [3, 4, 5],
-      ],
-    },
-  ];
+  const faults = [{ at: "10 s", partition: [["1-2"], ["3-5"]] }];
   const { leaves } = watch({ duration: "34 s", faults }, (node, host) => {
     host.every("3 s", () => node.addInfo("large", new Uint8Array(150_000)));
   });

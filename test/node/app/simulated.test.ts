@@ -80,16 +80,7 @@ test.each([
 });
 
 test("the sides of a long partition find each other again, and agree on writes and removals", { tags: "slow" }, () => {
-  const faults = [
-    {
-      at: "10 s",
-      for: "5 min",
-      partition: [
-        [1, 2, 3],
-        [4, 5, 6],
-      ],
-    },
-  ];
+  const faults = [{ at: "10 s", for: "5 min", partition: [["1-3"], ["4-6"]] }];
   const { nodes, leaves } = watch({ duration: "7 min", cluster: { nodes: 6 }, faults }, (node, host) => {
     if (node.id === 1) node.addInfo("doomed", 1);
     if (node.id === 2) host.after("1 min", () => node.addInfo("owner", 2));

@@ -48,15 +48,12 @@ test.each([1, 2, 3])("restarts that fill the uplinks make no other member fail, 
     network: { sites: { latency: "40 ms" }, host: { up: "5 Mbit/s" } },
     faults: [{ at: "135 s", stop: [4, 5, 6], drain: "1 s", restart: "2 s" }],
   };
-  const { leaves, nodes } = watch(
-    scenario,
-    (node, host) => {
-      if (node.id !== 1) return;
-      for (let index = 0; index < 8; index++)
-        host.after("20 s", () => node.addInfo(`k${index}`, new Uint8Array(1 << 20)));
-    },
-    seed,
-  );
+  const app: App = (node, host) => {
+    if (node.id !== 1) return;
+    for (let index = 0; index < 8; index++)
+      host.after("20 s", () => node.addInfo(`k${index}`, new Uint8Array(1 << 20)));
+  };
+  const { leaves, nodes } = watch(scenario, app, seed);
   expect(leaves.filter(({ what }) => what === "failed")).toEqual([]);
   expect([...nodes.values()].map((node) => node.getInfos("k").size)).toEqual(Array(6).fill(8));
 });

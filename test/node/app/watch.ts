@@ -14,21 +14,21 @@ export function cluster(more: object = {}) {
   } as ScenarioDefinition);
 }
 
-/** Runs an application, and gives the last process of each node with all events that any has seen. */
+/** Runs an application, and gives the last process of each node with all departures that any has seen. */
 export function watch(more: object, app: App = () => {}, seed = 1) {
   const nodes = new Map<number, GossipNode>();
-  const events: { second: number; node: number; what: string; member: number }[] = [];
+  const leaves: { second: number; node: number; what: string; member: number }[] = [];
   let epoch = 0;
   const watched: App = (node, host) => {
     epoch ||= host.now();
-    const note = (what: string, member: number) =>
-      events.push({ second: (host.now() - epoch) / 1000, node: node.id, what, member });
     nodes.set(node.id, node);
-    node.on("join", ({ id }) => note("join", id));
-    node.on("leave", ({ id }, reason) => note(reason, id));
+    node.on("leave", ({ id }, what) => {
+      leaves.push({ second: (host.now() - epoch) / 1000, node: node.id, what, member: id });
+    });
     return app(node, host);
   };
   const run = simulate(cluster(more), { app: watched, seed });
-  const leaves = events.filter(({ what }) => what !== "join");
-  return { run, nodes, events, leaves, sizeAt: (id: number) => nodes.get(id)!.members().length };
+  return { run, nodes, leaves, sizeAt: (id: number) => nodes.get(id)!.members().length };
 }
+
+export const upTo = (count: number) => Array.from({ length: count }, (_, index) => index + 1);

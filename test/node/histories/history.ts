@@ -128,15 +128,7 @@ function scenarioOf(history: History, more: object = {}) {
 
 /** Runs a history in the simulator, and returns how it breaks the contract. */
 export function problemsOf(history: History & { registers?: boolean }, withInvariants = false): string[] {
-  const spy = history.variant === "hours" ? shortenRetention() : null;
-  try {
-    return run(history, withInvariants);
-  } finally {
-    spy?.mockRestore();
-  }
-}
-
-function run(history: History & { registers?: boolean }, withInvariants: boolean): string[] {
+  using _ = history.variant === "hours" ? shortenRetention() : null;
   const scenario = scenarioOf(history, withInvariants ? { expect: { invariants: "converge" } } : {});
   const unit = unitOf(history);
   const clockSteps = history.faults.some(({ kind }) => kind === "clock");

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { App } from "../../../src/node/app/interface.ts";
 import fc from "../../property.ts";
 import { isRelease } from "../../tier.ts";
 import { withOlderRecords } from "../app/older-records.ts";
@@ -49,23 +50,16 @@ function checkHistory({ seed, policy, lateStart, keys, writers, faults }) {
   const model = new Model();
   const unstarted = new Set(writers);
   let now = 0;
-  const { nodes } = watch(
-    scenario,
-    (node, host) => {
-      model.watch(node);
-      host.every("10 s", () => (now = host.now()));
-      if (!unstarted.delete(node.id)) return;
-      for (let at = 5000; at < 20_000; at += 100) {
-        const write = {
-          key: `k${Math.floor(keys * host.random())}`,
-          ttl: host.random() < 0.1 ? 0 : null,
-          size: 30_000,
-        };
-        host.after(at, () => model.write(node, host.now(), write));
-      }
-    },
-    seed,
-  );
+  const app: App = (node, host) => {
+    model.watch(node);
+    host.every("10 s", () => (now = host.now()));
+    if (!unstarted.delete(node.id)) return;
+    for (let at = 5000; at < 20_000; at += 100) {
+      const write = { key: `k${Math.floor(keys * host.random())}`, ttl: host.random() < 0.1 ? 0 : null, size: 30_000 };
+      host.after(at, () => model.write(node, host.now(), write));
+    }
+  };
+  const { nodes } = watch(scenario, app, seed);
   expect(model.problems([...nodes.values()], now)).toEqual([]);
 }
 
@@ -92,13 +86,10 @@ test.each([1, 2, 3])("nodes that adopt a value at the same time settle on one co
   ];
   const origins = new Set<number>();
   const unstarted = new Set([5]);
-  watch(
-    { duration: "30 s", cluster: { nodes: 5, start: { within: "10 ms" } }, faults },
-    (node, host) => {
-      if (unstarted.delete(node.id)) node.addInfo("k", 1);
-      host.after("20 s", () => origins.add(node.status().infos.k!.nodeId));
-    },
-    seed,
-  );
+  const app: App = (node, host) => {
+    if (unstarted.delete(node.id)) node.addInfo("k", 1);
+    host.after("20 s", () => origins.add(node.status().infos.k!.nodeId));
+  };
+  watch({ duration: "30 s", cluster: { nodes: 5, start: { within: "10 ms" } }, faults }, app, seed);
   expect(origins.size).toBe(1);
 });

@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { Ephemerals } from "../../../src/node/app/store/ephemerals.ts";
 import { ownerOf } from "../../../src/node/app/store/ownership.ts";
 import fc from "../../property.ts";
@@ -27,11 +27,10 @@ test("random histories meet expect.invariants, with every message encoded", { ti
 });
 
 test("a process with the hash of the previous one is not taken for it", () => {
-  const seen = vi.spyOn(Ephemerals.prototype, "memberChanged");
-  onTestFinished(() => seen.mockRestore());
+  using seen = vi.spyOn(Ephemerals.prototype, "memberChanged");
   const faults = [{ kind: "partition", at: 161, span: 322, node: 0, side: 0 }];
   const cluster = { nodes: 3, seed: 141, variant: "shipped", seeds: 1, lateStart: 0, endsWithRollingRestart: true };
-  expect(problemsOf({ ...cluster, writes: [], faults, registers: true } as never)).toEqual([]);
+  expect(problemsOf({ ...cluster, writes: [], faults, registers: true })).toEqual([]);
   const processes = new Map(seen.mock.calls.filter(([{ id }]) => id === 1).map(([each]) => [each.startedAt, each]));
   const [first, second] = processes.values().map(ownerOf);
   expect(second).toBe(first);
@@ -47,9 +46,7 @@ test("a value that was adopted during a partition of hours does not return to th
     { kind: "partition", at: 211, span: 224, node: 0, side: 91 },
     { kind: "stop", at: 199, span: 116, node: 2 },
   ];
-  expect(
-    problemsOf({ nodes: 7, seed: 3, variant: "hours", seeds: 1, lateStart: 204, writes, faults } as never),
-  ).toEqual([]);
+  expect(problemsOf({ nodes: 7, seed: 3, variant: "hours", seeds: 1, lateStart: 204, writes, faults })).toEqual([]);
 });
 
 test("a node that wakes after hours does not remove a checkpoint that it has not seen", () => {
@@ -64,9 +61,7 @@ test("a node that wakes after hours does not remove a checkpoint that it has not
     { kind: "clock", at: 121, span: 17, node: 4, offset: 30 },
     { kind: "gone", at: 226, span: 29, node: 3 },
   ];
-  expect(
-    problemsOf({ nodes: 6, seed: 157, variant: "hours", seeds: 2, lateStart: 162, writes, faults } as never),
-  ).toEqual([]);
+  expect(problemsOf({ nodes: 6, seed: 157, variant: "hours", seeds: 2, lateStart: 162, writes, faults })).toEqual([]);
 });
 
 test("a value that was replaced before the author of a checkpoint saw it does not return", () => {
@@ -82,7 +77,7 @@ test("a value that was replaced before the author of a checkpoint saw it does no
   ];
   for (let seed = 1; seed <= 10; seed++) {
     const history = { nodes: 4, seed, variant: "hours", seeds: 1, lateStart: 0, incomingSlack: 16, writes, faults };
-    expect(problemsOf(history as never), `seed ${seed}`).toEqual([]);
+    expect(problemsOf(history), `seed ${seed}`).toEqual([]);
   }
 });
 
@@ -93,7 +88,7 @@ test("subscribers lose an ephemeral value whose tombstone arrives together with 
   ];
   const faults = [{ kind: "pause", at: 181, span: 237, node: 1 }];
   const history = { nodes: 7, seed: 414, variant: "hours", seeds: 3, lateStart: 294, registers: true, writes, faults };
-  expect(problemsOf(history as never)).toEqual([]);
+  expect(problemsOf(history)).toEqual([]);
 });
 
 test.each([
@@ -107,11 +102,11 @@ test.each([
       { kind: "partition", at, span, node: 0, side },
     ];
     const history = { nodes, seed: 1, variant: "hours", seeds: 1, lateStart: 0, writes: [], faults };
-    expect(problemsOf(history as never, true)).toEqual([]);
+    expect(problemsOf(history, true)).toEqual([]);
   },
 );
 
 test("a root that accepts distant callers beyond its limit violates no invariant", () => {
   const history = { nodes: 6, seed: 366, variant: "shipped", seeds: 3, lateStart: 0, incomingSlack: 0 };
-  expect(problemsOf({ ...history, writes: [], faults: [] } as never, true)).toEqual([]);
+  expect(problemsOf({ ...history, writes: [], faults: [] }, true)).toEqual([]);
 });

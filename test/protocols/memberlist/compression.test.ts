@@ -41,23 +41,17 @@ protocol: { preset: ${preset}, nameSize: ${nameSize} B, metaSize: ${metaSize} B,
 cluster: { nodes: ${nodes}, start: { within: 1 s } }
 network: { sites: { latency: 1 ms } }
 workload: [{ key: "ring:{node}", size: ${size} B, from: all, at: 1 s, every: ${every} ms, phase: random }]`);
-  const codec = new MemberlistCodec(
-    scenario.protocol.options,
-    new Identities(scenario.cluster.nodes.length, scenario.protocol.options),
-  );
-  const [packets, streams] = [vi.spyOn(Envelopes.prototype, "packet"), vi.spyOn(Envelopes.prototype, "pushPull")];
+  const { options } = scenario.protocol;
+  const codec = new MemberlistCodec(options, new Identities(scenario.cluster.nodes.length, options));
+  using packets = vi.spyOn(Envelopes.prototype, "packet");
+  using streams = vi.spyOn(Envelopes.prototype, "pushPull");
   const excess = ({ mock }, expected) =>
     mock.calls.map((call, at) => mock.results[at].value.compressed - expected(...call));
-  try {
-    run(scenario, { seed: 1, probes: [] });
-    return [
-      ...excess(packets, (parts, hasChecksum) => shortest(packetChunks(parts)) + (hasChecksum ? 5 : 0)),
-      ...(preset === "dskit" ? excess(streams, (message) => shortest(pushPullChunks(codec, message))) : []),
-    ];
-  } finally {
-    packets.mockRestore();
-    streams.mockRestore();
-  }
+  run(scenario, { seed: 1, probes: [] });
+  return [
+    ...excess(packets, (parts, hasChecksum) => shortest(packetChunks(parts)) + (hasChecksum ? 5 : 0)),
+    ...(preset === "dskit" ? excess(streams, (message) => shortest(pushPullChunks(codec, message))) : []),
+  ];
 }
 
 test.each(["dskit", "consul-lan", "memberlist-lan"])(

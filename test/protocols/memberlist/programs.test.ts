@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { memberlistPresets } from "../../../src/protocols/memberlist/presets.ts";
+import { TcpPackets } from "../../../src/protocols/memberlist/tcp-packets.ts";
 import { item, ms, quiet, ringEntry, scripted, words } from "./scripted-node.ts";
 
 const dskit = { ...memberlistPresets.dskit.options, ...quiet, gossipInterval: 200 * ms };
@@ -61,6 +62,23 @@ describe("dskit", () => {
     const waits = dials.slice(2).map((dial, index) => (dial.ms - dials[index + 1].ms) / 1000 - 2);
     expect(waits.map((wait) => Math.floor(Math.log2(wait)))).toEqual([0, 1, 2, 3, 4, 5, 5, 5, 5]);
     expect(Math.max(...waits)).toBeLessThanOrEqual(60);
+  });
+
+  test("a dial times out even if another of the same round has connected", () => {
+    const [dials, timers, aborted] = [[], new Set<() => void>(), []];
+    const packets = new TcpPackets({
+      codec: { addressOf: () => "a" },
+      options: { maxConcurrentWrites: 3 },
+      host: { now: () => 0, after: (_, fire) => timers.add(fire) && { cancel: () => timers.delete(fire) } },
+      peers: {
+        connect: (to, listener) => dials.push(listener) && { send() {}, close() {}, abort: () => aborted.push(to) },
+      },
+    });
+    for (const to of [2, 3]) packets.send(to, {}, { bytes: 1, compressed: 1 });
+    dials[0].opened();
+    expect(aborted).not.toContain(3);
+    for (const fire of timers) fire();
+    expect(aborted).toContain(3);
   });
 
   const zoned = (...bridges: number[]) => {

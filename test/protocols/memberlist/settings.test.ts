@@ -92,11 +92,8 @@ test.each([
 ])("with %j, failed probes begin after %j seconds", (changes, seconds) => {
   const { until, sentOf } = scripted(40, { gossipInterval: 0, ...changes });
   until(23_000);
-  expect(
-    sentOf("ping")
-      .map(({ ms }) => ms / 1000)
-      .slice(0, seconds.length),
-  ).toEqual(seconds);
+  const starts = sentOf("ping").map(({ ms }) => ms / 1000);
+  expect(starts.slice(0, seconds.length)).toEqual(seconds);
 });
 
 test("a probe whose timeout exceeds its interval fails at the interval", () => {

@@ -3,24 +3,19 @@ import { Deadlines } from "../../../../src/node/app/membership/deadlines.ts";
 import { second } from "../../../gossip/support.ts";
 import { Rig } from "../rig.ts";
 
-function setUp() {
+function setUp(firstTick = second) {
   const rig = new Rig();
   const missed: number[][] = [];
   const deadlines = new Deadlines(rig, (id) => missed.push([id, rig.now / second - 100]));
+  rig.timers.every(second, () => deadlines.tick(), firstTick);
   return { rig, missed, deadlines };
 }
 
 test("the earliest deadline of each member counts, unless it is cleared", () => {
   const { rig, missed, deadlines } = setUp();
-  rig.timers.every(second, () => deadlines.tick());
-  for (const [id, seconds] of [
-    [2, 5],
-    [2, 8],
-    [3, 8],
-    [3, 2],
-    [4, 1],
-  ] as const)
-    deadlines.set(id, seconds * second);
+  for (const seconds of [5, 8]) deadlines.set(2, seconds * second);
+  for (const seconds of [8, 2]) deadlines.set(3, seconds * second);
+  deadlines.set(4, second);
   deadlines.clear(4);
   rig.wait(10);
   expect(missed).toEqual([
@@ -30,8 +25,7 @@ test("the earliest deadline of each member counts, unless it is cleared", () => 
 });
 
 test("after a pause of 4 s, members get 8 s", () => {
-  const { rig, missed, deadlines } = setUp();
-  rig.timers.every(second, () => deadlines.tick(), 4 * second);
+  const { rig, missed, deadlines } = setUp(4 * second);
   deadlines.set(2, 5 * second);
   rig.wait(20);
   expect(missed).toEqual([[2, 12]]);
@@ -39,7 +33,6 @@ test("after a pause of 4 s, members get 8 s", () => {
 
 test("extensions shorten no deadline, and add a failure timeout at most", () => {
   const { rig, missed, deadlines } = setUp();
-  rig.timers.every(second, () => deadlines.tick());
   for (const seconds of [2, 10, 30]) deadlines.set(seconds, seconds * second);
   for (let times = 0; times < 4; times++) {
     deadlines.extend(5 * second, 0);
@@ -51,7 +44,6 @@ test("extensions shorten no deadline, and add a failure timeout at most", () => 
 
 test("an extension leaves out the deadlines that had passed by its given time", () => {
   const { rig, missed, deadlines } = setUp();
-  rig.timers.every(second, () => deadlines.tick());
   for (const seconds of [2, 4]) deadlines.set(seconds, seconds * second);
   deadlines.extend(5 * second, 0);
   rig.wait(4.5);

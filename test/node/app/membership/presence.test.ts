@@ -41,12 +41,8 @@ function setUp(platform: object = {}) {
 test.each([false, true])("a record is renewed without a cause only as a heartbeat (legacy: %s)", (isLegacy) => {
   const { rig, renews } = setUp({ isLegacy });
   rig.wait(1.5);
-  expect([0.4, 0.2, 3.8, 0.2].map((seconds) => renews(() => rig.wait(seconds)))).toEqual([
-    false,
-    isLegacy,
-    false,
-    isLegacy,
-  ]);
+  const renewals = [0.4, 0.2, 3.8, 0.2].map((seconds) => renews(() => rig.wait(seconds)));
+  expect(renewals).toEqual([false, isLegacy, false, isLegacy]);
 });
 
 test("within an hour the root renews its descriptor, and then calls the roll", () => {
@@ -57,8 +53,7 @@ test("within an hour the root renews its descriptor, and then calls the roll", (
 
 test.each([true, false])("a step of the clock reintroduces a node only if it has entered (%s)", (founds) => {
   const { rig, calls } = setUp({ founds });
-  const write = vi.spyOn(Replica.prototype, "write");
-  onTestFinished(() => write.mockRestore());
+  using write = vi.spyOn(Replica.prototype, "write");
   rig.clockOffset = 60;
   rig.wait(3);
   expect(calls.describe).toHaveBeenCalledTimes(Number(founds));
@@ -115,12 +110,8 @@ test("the core learns who has children, how many keys there are, and whether it 
   rig.link(2);
   rig.receiveRecord(2, { parent: 1 });
   rig.receive("k", text("v"));
-  expect([hooks.findsOwnPeers(), hooks.hasChildren(1), hooks.hasChildren(2), hooks.keyCount()]).toEqual([
-    true,
-    true,
-    false,
-    1,
-  ]);
+  expect([hooks.findsOwnPeers(), hooks.keyCount()]).toEqual([true, 1]);
+  expect([hooks.hasChildren(1), hooks.hasChildren(2)]).toEqual([true, false]);
   rig.platform.isGuest = () => true;
   expect([hooks.findsOwnPeers(), hooks.hasSentinel()]).toEqual([false, null]);
 });
@@ -136,8 +127,7 @@ test.each([
   ["a legacy cluster", { isLegacy: true }, [false, true]],
   ["CockroachDB's cluster", { isGuest: () => true }, [false, false]],
 ])("whether the core avoids a member and a stranger in %s", (_, platform, avoided) => {
-  const avoid = vi.spyOn(Gossip.prototype, "avoid");
-  onTestFinished(() => avoid.mockRestore());
+  using avoid = vi.spyOn(Gossip.prototype, "avoid");
   setUp(platform).rig.receiveRecord(2);
   expect([2, 3].map((id) => avoid.mock.lastCall![0](id))).toEqual(avoided);
 });
@@ -226,11 +216,8 @@ test("clean-ups run once, last first, and may write; then the goodbye is the nod
   const [{ rig, node }, order] = [setUp(), [] as string[]];
   for (const key of ["k1", "k2"]) node.beforeLeaving(() => [order.push(key), node.addInfo(key, 1), node.stop()]);
   node.stop();
-  expect([order, rig.published("k"), rig.replica.stored(memberKey(1))!.isEmpty]).toEqual([
-    ["k2", "k1"],
-    ["k1", "k2"],
-    true,
-  ]);
+  expect(order).toEqual(["k2", "k1"]);
+  expect([rig.published("k"), rig.replica.stored(memberKey(1))!.isEmpty]).toEqual([["k1", "k2"], true]);
   const publish = vi.spyOn(rig.platform, "publish");
   expect(rig.wait(9) ?? publish).not.toHaveBeenCalled();
 });
@@ -302,14 +289,11 @@ test.each([
 ])(
   "only a node that may found (%s) or has a doubt (%s) checks within 25 ms whether it can enter",
   (founds, doubt, entries) => {
-    const isSettled = vi.spyOn(Seeds.prototype, "isSettled").mockReturnValue(false);
-    onTestFinished(() => isSettled.mockRestore());
+    using isSettled = vi.spyOn(Seeds.prototype, "isSettled").mockReturnValue(false);
     const { rig, calls } = setUp({ founds, doubt: () => doubt });
     isSettled.mockReturnValue(true);
-    expect([0.025, 0.225].map((seconds) => rig.wait(seconds) ?? calls.admitted.mock.calls.length)).toEqual([
-      entries,
-      1,
-    ]);
+    const admissions = [0.025, 0.225].map((seconds) => rig.wait(seconds) ?? calls.admitted.mock.calls.length);
+    expect(admissions).toEqual([entries, 1]);
   },
 );
 
@@ -460,18 +444,16 @@ test.each([
   ["empty", 0],
   ["catching up", 1],
 ] as const)("a node that founds a cluster while %s gives %i warnings", (phase, count) => {
-  const advise = vi.fn();
-  const { rig, calls } = setUp({ advise, join: [addressOf(2)] });
+  const { rig, calls } = setUp({ join: [addressOf(2)] });
   rig.extension.phase = phase;
   rig.wait(20);
   expect(calls.admitted).toHaveBeenCalledOnce();
-  expect(advise).toHaveBeenCalledTimes(count);
+  expect(calls.advise).toHaveBeenCalledTimes(count);
 });
 
 test("a node that has not entered answers no challenge", () => {
   const { rig } = setUp({ founds: false });
-  const write = vi.spyOn(Replica.prototype, "write");
-  onTestFinished(() => write.mockRestore());
+  using write = vi.spyOn(Replica.prototype, "write");
   rig.receive(suspectKey(1), empty);
   rig.wait(1);
   expect(write).not.toHaveBeenCalled();
@@ -479,8 +461,7 @@ test("a node that has not entered answers no challenge", () => {
 
 test.each([0.25, 0.75])("the first tick comes a whole period and a random share (%d) after the start", (draw) => {
   const { rig } = setUp({ random: () => draw });
-  const tick = vi.spyOn(AntiEntropy.prototype, "tick");
-  onTestFinished(() => tick.mockRestore());
+  using tick = vi.spyOn(AntiEntropy.prototype, "tick");
   expect([0.99 + draw, 0.02, 1].map((seconds) => rig.wait(seconds) ?? tick.mock.calls.length)).toEqual([0, 1, 2]);
 });
 

@@ -4,10 +4,14 @@ import { Lifespans } from "../../../../src/node/app/store/lifespans.ts";
 import { second } from "../../../gossip/support.ts";
 import { Rig, text, unixTimeAt } from "../rig.ts";
 
-test("each process has its own span, which a later node learns from the marker", () => {
-  const rig = new Rig();
+function setUp(rig = new Rig()) {
   const lifespans = new Lifespans(rig);
   rig.onArrival = (arrived) => lifespans.arrived(arrived);
+  return { rig, lifespans };
+}
+
+test("each process has its own span, which a later node learns from the marker", () => {
+  const { rig, lifespans } = setUp();
   const [to, restart] = [stampOfLife(20 * second, 1), stampOfLife(30 * second, 2)];
   rig.receiveRecord(2, {}, { originStamp: stampOfLife(second, 1) });
   rig.receive("k", text("v"), { originStamp: to });
@@ -24,8 +28,7 @@ test("each process has its own span, which a later node learns from the marker",
 test("a node that leaves publishes its own marker, which covers its last write and which nobody repeats", () => {
   const [leaver, peer] = [new Rig(2), new Rig(1)];
   const [own, theirs] = [leaver, peer].map((rig) => {
-    const lifespans = new Lifespans(rig);
-    rig.onArrival = (arrived) => lifespans.arrived(arrived);
+    const { lifespans } = setUp(rig);
     rig.receiveRecord(2, {}, { originStamp: stampOfLife(second, 7) });
     return lifespans;
   });
@@ -49,9 +52,7 @@ test.each([
   [null, null, 30],
   [1, 10, 10],
 ])("only a legacy process (founded at %s) is credited with stamps of any life", (foundedAt, life, to) => {
-  const rig = new Rig();
-  const lifespans = new Lifespans(rig);
-  rig.onArrival = (arrived) => lifespans.arrived(arrived);
+  const { rig, lifespans } = setUp();
   for (const originStamp of [10, 30, 20]) rig.receiveRecord(2, { foundedAt }, { originStamp });
   expect(rig.wait(1) ?? rig.published()).toEqual([]);
   for (const id of [2, 3]) lifespans.ended(id);
@@ -61,9 +62,7 @@ test.each([
 });
 
 test("a failed member that is back gets no marker until it really ends", () => {
-  const rig = new Rig();
-  const lifespans = new Lifespans(rig);
-  rig.onArrival = (arrived) => lifespans.arrived(arrived);
+  const { rig, lifespans } = setUp();
   rig.receiveRecord(2);
   lifespans.ended(2);
   rig.withMembers({ 2: 1 });
@@ -74,9 +73,7 @@ test("a failed member that is back gets no marker until it really ends", () => {
 });
 
 test("a failed process gets its marker although its successor is a member already", () => {
-  const rig = new Rig();
-  const lifespans = new Lifespans(rig);
-  rig.onArrival = (arrived) => lifespans.arrived(arrived);
+  const { rig, lifespans } = setUp();
   rig.receiveRecord(2, { startedAt: unixTimeAt(-9) });
   lifespans.ended(2);
   rig.withMembers({ 2: 1 });

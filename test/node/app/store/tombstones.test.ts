@@ -13,13 +13,22 @@ import { empty, Rig, text, unixTimeAt } from "../rig.ts";
 const hours = 3600;
 
 /** Most rules are the same for any retention, and count in hours here. */
-function setUp({ keepsDay = false } = {}) {
+function setUp({ keepsDay = false, rig = new Rig().withMembers({ 2: 1, 3: 1 }) } = {}) {
   if (!keepsDay) withShortRetention();
-  const rig = new Rig().withMembers({ 2: 1, 3: 1 });
   const tombstones = new Tombstones(rig, new Lifespans(rig));
   rig.onArrival = (arrived) => tombstones.arrived(arrived);
   return rig;
 }
+
+/** By default it covers nothing, and lists no key. */
+const checkpointOf = (fields: object = {}) =>
+  encodeCheckpoint({ from: 0, covered: new Map(), lifespans: [], keys: new Set(), ...fields });
+
+/** The fields of a checkpoint that has seen an origin's stamps up to that one. */
+const covering = (origin: number, to: number, life: number | null = null) => ({
+  covered: new Map([[origin, to]]),
+  lifespans: [{ origin, from: 0, to, life }],
+});
 
 test("removed and expired values make way for a checkpoint when the oldest has been dead for 50 hours", () => {
   const rig = setUp({ keepsDay: true });
@@ -80,8 +89,7 @@ test.each([
   ["saw less of its process", { lifespans: [{ origin: 2, from: 0, to: 49, life: 50 }] }, true],
   ["saw another process", { lifespans: [{ origin: 2, from: 0, to: 50, life: 9 }] }, true],
 ])("a value meets a checkpoint that %s, in either order", (_, change, survives) => {
-  const lifespans = [{ origin: 2, from: 0, to: 50, life: 50 }];
-  const data = encodeCheckpoint({ from: 0, covered: new Map([[2, 50]]), lifespans, keys: new Set(), ...change });
+  const data = checkpointOf({ ...covering(2, 50, 50), ...change });
   const steps = [
     (rig: Rig) => rig.receive("k", text("v"), { originStamp: 50 }),
     (rig: Rig) => rig.receive("gossip-checkpoint:3:1", data, { nodeId: 3 }),
@@ -113,9 +121,7 @@ test.each([
   ["another member", 4, false, 125, []],
   ["a node that has not entered", 1, true, 225, ["k"]],
 ])("how long %s keeps a tombstone", (_, id, isHolding, wait, left) => {
-  const rig = new Rig(id, { isHolding }).withMembers({ 2: 1 });
-  const tombstones = new Tombstones(rig, new Lifespans(rig));
-  rig.onArrival = (arrived) => tombstones.arrived(arrived);
+  const rig = setUp({ keepsDay: true, rig: new Rig(id, { isHolding }).withMembers({ 2: 1 }) });
   rig.receive("k", empty, { ttlStamp: rig.now + hours * second });
   expect([wait * hours, 600].map((seconds) => rig.wait(seconds) ?? rig.replica.keys("k"))).toEqual([["k"], left]);
 });
@@ -158,7 +164,7 @@ test("a checkpoint includes and retracts earlier ones, keeping the latest 5,000 
   const rig = setUp();
   const covered = new Map(Array.from({ length: 5001 }, (_, at) => [10 + at, 10 + at]));
   const lifespans = [{ origin: 20, from: 0, to: 70, life: null }];
-  rig.receive("gossip-checkpoint:2:1", encodeCheckpoint({ from: 0, covered, lifespans, keys: new Set() }));
+  rig.receive("gossip-checkpoint:2:1", checkpointOf({ covered, lifespans }));
   rig.replica.remove("k");
   rig.wait(7801);
   const own = ownCheckpoint(rig);
@@ -177,9 +183,9 @@ test.each([
     { origin, from, to: 60, life: null },
     { origin: 9, from: 0, to: 60, life: 0 },
   ];
-  const checkpoint = { from: 50, covered: new Map([[2, 60]]), lifespans, keys: new Set<number>() };
-  rig.receive("gossip-checkpoint:3:1", encodeCheckpoint(checkpoint), { nodeId: 3 });
-  rig.receive("gossip-checkpoint:3:2", encodeCheckpoint({ ...checkpoint, covered: new Map() }), { nodeId: 3 });
+  const covered = new Map([[2, 60]]);
+  rig.receive("gossip-checkpoint:3:1", checkpointOf({ from: 50, lifespans, covered }), { nodeId: 3 });
+  rig.receive("gossip-checkpoint:3:2", checkpointOf({ from: 50, lifespans }), { nodeId: 3 });
   rig.receive("k", text("v"), { originStamp: 50 });
   rig.receive("foreign", Uint8Array.of(8), { originStamp: 55 });
   expect(["k", "foreign"].map((key) => rig.replica.live(key) !== undefined)).toEqual([survives, true]);
@@ -220,9 +226,7 @@ test.each([
 
 test("a checkpoint removes no member's record, and no value once it is retracted", () => {
   const rig = setUp();
-  const lifespans = [{ origin: 9, from: 0, to: 60, life: null }];
-  const checkpoint = { from: 0, covered: new Map([[9, 60]]), lifespans, keys: new Set<number>() };
-  rig.receive("gossip-checkpoint:2:1", encodeCheckpoint(checkpoint));
+  rig.receive("gossip-checkpoint:2:1", checkpointOf(covering(9, 60)));
   rig.receiveRecord(9, {}, { originStamp: 40 });
   rig.receive("gossip-checkpoint:2:1", empty);
   rig.receive("k", text("v"), { nodeId: 9, originStamp: 50 });
@@ -231,36 +235,27 @@ test("a checkpoint removes no member's record, and no value once it is retracted
 
 test("a checkpoint tells the life 0 from a lifespan of any life", () => {
   const lifespans = [0, null].map((life) => ({ origin: 2, from: 0, to: 60, life }));
-  const { value } = new Rig().receive(
-    "k",
-    encodeCheckpoint({ from: 0, covered: new Map(), lifespans, keys: new Set() }),
-  );
+  const { value } = new Rig().receive("k", checkpointOf({ lifespans }));
   expect(parseCheckpoint(value.bytes)!.lifespans).toEqual(lifespans);
 });
 
 test("a checkpoint spares each of the keys that it lists", () => {
   const rig = setUp();
-  const [lifespans, keys] = [[{ origin: 2, from: 0, to: 60, life: null }], ["a", "b", "c", "d"]];
+  const keys = ["a", "b", "c", "d"];
   for (const key of keys) rig.receive(key, text("v"), { originStamp: 50 });
-  const checkpoint = { from: 0, covered: new Map([[2, 60]]), lifespans, keys: new Set(keys.slice(1).map(keyHash)) };
-  rig.receive("gossip-checkpoint:3:1", encodeCheckpoint(checkpoint), { nodeId: 3 });
+  const data = checkpointOf({ ...covering(2, 60), keys: new Set(keys.slice(1).map(keyHash)) });
+  rig.receive("gossip-checkpoint:3:1", data, { nodeId: 3 });
   expect(keys.filter((key) => rig.replica.live(key))).toEqual(["b", "c", "d"]);
 });
 
 test("a checkpoint of an unknown version is ignored", () => {
-  const data = encodeCheckpoint({ from: 0, covered: new Map(), lifespans: [], keys: new Set() });
+  const data = checkpointOf();
   expect(parseCheckpoint(new Rig().receive("k", data.with(0, data[0]! + 1)).value.bytes)).toBeNull();
 });
 
 test("a node with a slow clock writes above what a checkpoint covers of its id", () => {
-  const [rig, to] = [setUp(), 900 * second];
-  const checkpoint = {
-    from: 0,
-    covered: new Map([[1, to]]),
-    lifespans: [{ origin: 1, from: 0, to, life: null }],
-    keys: new Set<number>(),
-  };
-  rig.receive("gossip-checkpoint:2:1", encodeCheckpoint(checkpoint));
+  const rig = setUp();
+  rig.receive("gossip-checkpoint:2:1", checkpointOf(covering(1, 900 * second)));
   rig.replica.write("k", text("v"), 0);
   expect(rig.wait(1) ?? rig.replica.live("k")).toBeDefined();
 });
