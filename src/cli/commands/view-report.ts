@@ -13,6 +13,7 @@ import { writeReportFile } from "../../runner/files/report-file.ts";
 import { checkReplaceable, isReplaceable } from "../../runner/files/report-files.ts";
 import { readPicture } from "../../runner/files/report-parts.ts";
 import { readStoredFigures, type StoredFigures } from "../../runner/files/stored-figures.ts";
+import { orNull } from "../../runner/or-null.ts";
 import type { Io } from "../../runner/terminal/io.ts";
 import { type ChartSettings, chosenFigures } from "../../scenario/charts.ts";
 import { defaultScenarioFile } from "../../scenario/default-scenario.ts";
@@ -95,11 +96,7 @@ function storedStudy(path: string, shown: string, stored: StoredFigures | null):
 }
 
 function optionalText(path: string): string {
-  try {
-    return readTextFile(path, sizeLimit.report);
-  } catch {
-    return "";
-  }
+  return orNull(() => readTextFile(path, sizeLimit.report)) ?? "";
 }
 
 const otherReports = [

@@ -20,6 +20,7 @@ import type { Recorded } from "../../report/run/record.ts";
 import { waitingForLock } from "./lock.ts";
 import { isOwnFile } from "./own-files.ts";
 import { leftoversOf, temporaryName } from "./temporary-names.ts";
+import { writingTo } from "./writing-to.ts";
 
 /**
  * The baselines of a project: one file for each scenario, named after it, and a row for those that `table.txt` lists.
@@ -111,12 +112,10 @@ export class BaselineFolder {
 
   /** Creates the folder. Throws `UserError` unless files can be written to it. */
   prepare(): void {
-    try {
+    writingTo(this.shown, () => {
       mkdirSync(this.#path, { recursive: true });
       accessSync(this.#path, constants.W_OK | constants.X_OK);
-    } catch (error) {
-      throw fileError(error, `cannot write to ${this.shown}`);
-    }
+    });
   }
 
   /**

@@ -1,7 +1,7 @@
 import { closeSync, mkdirSync, openSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { fileError } from "../../node/files/file-error.ts";
 import { ownTemporaries, temporaryName } from "./temporary-names.ts";
+import { writingTo } from "./writing-to.ts";
 
 /** An open file, which any thread of the process can write. */
 export interface OpenFile {
@@ -12,7 +12,7 @@ export interface OpenFile {
 
 /** Appends to the file. Throws `UserError`. */
 export function append({ descriptor, shown }: OpenFile, content: string | Uint8Array): void {
-  attempt(shown, () => writeFileSync(descriptor, content));
+  writingTo(shown, () => writeFileSync(descriptor, content));
 }
 
 /**
@@ -29,7 +29,7 @@ export class GrowingFile {
   constructor(path: string, shown: string) {
     this.#path = path;
     this.#temporary = temporaryName(path, "new");
-    const descriptor = attempt(shown, () => {
+    const descriptor = writingTo(shown, () => {
       mkdirSync(dirname(path), { recursive: true });
       return openSync(this.#temporary, "wx");
     });
@@ -37,7 +37,7 @@ export class GrowingFile {
   }
 
   finish(): void {
-    attempt(this.open.shown, () => {
+    writingTo(this.open.shown, () => {
       this.#close();
       renameSync(this.#temporary, this.#path);
     });
@@ -63,12 +63,4 @@ export class GrowingFile {
 /** Removes what a thread that was terminated has written of a `GrowingFile`. */
 export function removeUnfinished(path: string): void {
   for (const temporary of ownTemporaries(path, "new")) rmSync(temporary, { force: true });
-}
-
-function attempt<Result>(shown: string, action: () => Result): Result {
-  try {
-    return action();
-  } catch (error) {
-    throw fileError(error, `cannot write to ${shown}`);
-  }
 }

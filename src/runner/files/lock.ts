@@ -7,6 +7,7 @@ import { readTextFile } from "../../node/files/read-file.ts";
 import { orNull } from "../or-null.ts";
 import { checkOwnFile } from "./own-files.ts";
 import { isAlive, temporaryName } from "./temporary-names.ts";
+import { writingTo } from "./writing-to.ts";
 
 /** Milliseconds between signs of life, and after which a silent owner counts as dead, on whatever machine it was. */
 const heartbeatInterval = 10_000;
@@ -19,10 +20,11 @@ const timeoutMs = 60_000;
  */
 export async function withLock<Result>(path: string, shown: string, action: () => Promise<Result>): Promise<Result> {
   const lock = `${path}.lock`;
-  createFolder(dirname(path), shown);
+  writingTo(shown, () => mkdirSync(dirname(path), { recursive: true }));
   const holder = acquire(lock, shown);
   if (holder !== null) throw new UserError(`${shown} is in use by ${holder}; wait for it, or choose another --out`);
-  const heartbeat = setInterval(() => touch(lock), heartbeatInterval);
+  // Somebody may have deleted the lock: the journal itself allows several writers.
+  const heartbeat = setInterval(() => orNull(() => utimesSync(lock, new Date(), new Date())), heartbeatInterval);
   heartbeat.unref();
   try {
     return await action();
@@ -45,14 +47,6 @@ export function waitingForLock(path: string, shown: string, action: () => void):
 
 function release(lock: string): void {
   if (readText(lock) === owner()) rmSync(lock, { force: true });
-}
-
-function createFolder(folder: string, shown: string): void {
-  try {
-    mkdirSync(folder, { recursive: true });
-  } catch (error) {
-    throw fileError(error, `cannot write to ${shown}`);
-  }
 }
 
 /** Returns the living owner that has the lock; null once this process has it. */
@@ -95,21 +89,12 @@ function owner(): string {
 
 function isHeld(lock: string, text: string): boolean {
   const [, pid, host] = /^process (\d{1,10}) on (.*)\n$/.exec(text) ?? [];
-  if (pid === undefined) return age(lock) < timeoutMs;
   // A process id may have been given to another process since: the age decides, too.
-  return age(lock) < timeoutMs && (host !== hostname() || isAlive(Number(pid)));
+  return age(lock) < timeoutMs && (pid === undefined || host !== hostname() || isAlive(Number(pid)));
 }
 
 function age(path: string): number {
   return Date.now() - (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0);
-}
-
-function touch(path: string): void {
-  try {
-    utimesSync(path, new Date(), new Date());
-  } catch {
-    // Somebody has deleted the lock: the journal itself allows several writers.
-  }
 }
 
 function readText(path: string): string | null {

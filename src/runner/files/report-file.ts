@@ -10,17 +10,17 @@ import {
 } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
-import { fileError } from "../../node/files/file-error.ts";
 import { writeWholeFile } from "../../node/files/write-file.ts";
 import { checkOwnFile, type FileKind } from "./own-files.ts";
 import { leftoversOf, temporaryName } from "./temporary-names.ts";
+import { writingTo } from "./writing-to.ts";
 
 /**
  * Throws `UserError` unless the file can be written and its folders created. Removes the probes that killed
  * processes have left there. `shown` names it in messages.
  */
 export function checkReportFile(path: string, shown: string): void {
-  attempt(shown, () => {
+  writingTo(shown, () => {
     const found = statSync(path, { throwIfNoEntry: false });
     if (found?.isDirectory()) throw new UserError(`cannot write to ${shown}: it is a folder, expected a file`);
     if (found !== undefined) accessSync(path, constants.W_OK);
@@ -41,7 +41,7 @@ export function checkReportFile(path: string, shown: string): void {
  * `UserError`.
  */
 export function writeReportFile(path: string, shown: string, content: string | Uint8Array): void {
-  attempt(shown, () => {
+  writingTo(shown, () => {
     const found = statSync(path, { throwIfNoEntry: false });
     if (found !== undefined && !found.isFile()) return writeFileSync(path, content);
     mkdirSync(dirname(path), { recursive: true });
@@ -57,20 +57,12 @@ export function writeOwnFile(path: string, shown: string, kind: FileKind, conten
 
 /** Appends to a file that others write to as well. Throws `UserError`. */
 export function appendToFile(path: string, shown: string, text: string): void {
-  attempt(shown, () => appendFileSync(path, text));
+  writingTo(shown, () => appendFileSync(path, text));
 }
 
 /** Bytes; 0 where there is no such file. */
 export function sizeOf(path: string): number {
   return statSync(path, { throwIfNoEntry: false })?.size ?? 0;
-}
-
-function attempt(shown: string, action: () => void): void {
-  try {
-    action();
-  } catch (error) {
-    throw fileError(error, `cannot write to ${shown}`);
-  }
 }
 
 /** A link to a file elsewhere stays a link. */

@@ -2,6 +2,7 @@ import { readdirSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
 import { fileError } from "../../node/files/file-error.ts";
+import { orNull } from "../or-null.ts";
 import { scenarioNamed } from "./named-scenario.ts";
 
 /**
@@ -30,9 +31,5 @@ function filesIn(folder: string, cwd: string): string[] {
 
 /** False also when the path cannot be accessed: reading it gives the error. */
 export function isFolder(path: string): boolean {
-  try {
-    return statSync(path).isDirectory();
-  } catch {
-    return false;
-  }
+  return orNull(() => statSync(path))?.isDirectory() ?? false;
 }

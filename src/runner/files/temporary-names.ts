@@ -2,15 +2,10 @@ import { createHash, randomBytes } from "node:crypto";
 import { readdirSync, statSync } from "node:fs";
 import { hostname } from "node:os";
 import { basename, dirname, join } from "node:path";
+import { orNull } from "../or-null.ts";
 
 /** `new`: being written. `old`: moved out of the way. `probe`: tests whether writing works. */
 export type Purpose = "new" | "old" | "probe";
-
-/** What a killed process has left behind. */
-export interface Leftover {
-  readonly path: string;
-  readonly purpose: Purpose;
-}
 
 /**
  * A path for a temporary file or folder beside `target`, where renaming it moves no data. Unique, hidden from `ls`, and
@@ -35,7 +30,7 @@ function ownStart(target: string, purpose: Purpose): string {
 }
 
 /** The temporary files and folders beside `target` whose process is dead. */
-export function leftoversOf(target: string): Leftover[] {
+export function leftoversOf(target: string): { readonly path: string; readonly purpose: Purpose }[] {
   const start = `.${basename(target)}.`;
   return namesIn(dirname(target)).flatMap((name) => {
     if (!name.startsWith(start)) return [];
@@ -74,9 +69,5 @@ function age(path: string): number {
 }
 
 function namesIn(folder: string): string[] {
-  try {
-    return readdirSync(folder);
-  } catch {
-    return [];
-  }
+  return orNull(() => readdirSync(folder)) ?? [];
 }

@@ -33,7 +33,8 @@ export class FreshStart {
     const path = resolve(cwd, journal);
     this.#path = `${path}.resume`;
     this.#shown = `${journal}.resume`;
-    const now = { offset: lengthOf(path), time: Date.now() };
+    // If the journal cannot be read, opening it reports that.
+    const now = { offset: orNull(() => statSync(path).size) ?? 0, time: Date.now() };
     this.#mark = noCache ? now : (unfinishedMark(path) ?? (hasCode ? now : null));
   }
 
@@ -67,15 +68,6 @@ export function unfinishedMark(journal: string): Mark | null {
     const mark = markSchema.parse(JSON.parse(readTextFile(`${journal}.resume`, 1000)));
     return mark.offset <= statSync(journal).size ? mark : null;
   });
-}
-
-/** 0 for a journal that cannot be read, which opening it reports. */
-function lengthOf(journal: string): number {
-  try {
-    return statSync(journal).size;
-  } catch {
-    return 0;
-  }
 }
 
 export function resumeAdvice(noCache = false): string {

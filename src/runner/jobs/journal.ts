@@ -241,16 +241,14 @@ async function* linesIn(file: number): AsyncGenerator<{ readonly start: number; 
 
 /** The first line of a file; null when it cannot be read, which opening it as a journal reports. */
 export function formatOfJournal(path: string): string | null {
-  try {
+  return orNull(() => {
     const file = openRegularFile(path);
     try {
       return firstLineOf(file);
     } finally {
       closeSync(file);
     }
-  } catch {
-    return null;
-  }
+  });
 }
 
 /** Empty when it has no end, or is too long to name a format. */
