@@ -26,14 +26,13 @@ export class StatusArchive implements Inspection<InspectedNode> {
   readonly interval: Duration;
   readonly #values = new RealValues();
   readonly #chunks: Uint8Array[] = [];
-  readonly #zip: Zip;
+  readonly #zip = new Zip((error, chunk) => {
+    if (error !== null) throw error;
+    this.#chunks.push(chunk);
+  });
 
   constructor(interval: Duration) {
     this.interval = interval;
-    this.#zip = new Zip((error, chunk) => {
-      if (error !== null) throw error;
-      this.#chunks.push(chunk);
-    });
   }
 
   visit(time: Time, nodes: readonly InspectedNode[]): void {

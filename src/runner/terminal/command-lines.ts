@@ -8,8 +8,7 @@ export function runCommand(
   overrides: readonly string[],
   ...more: string[]
 ) {
-  const seeds = typeof seed === "number" ? [seed] : seed;
-  return scenarioCommand("run", file, seeds, overrides, ...more);
+  return scenarioCommand("run", file, [...seedOptions([seed].flat()), ...setOptions(overrides), ...more]);
 }
 
 /** The command that repeats a sweep; `seeds` is null when the scenario sets them. */
@@ -19,7 +18,7 @@ export function sweepCommand(
   overrides: readonly string[],
   ...more: string[]
 ) {
-  return scenarioCommand("sweep", file, seeds, overrides, ...more);
+  return scenarioCommand("sweep", file, [...seedOptions(seeds), ...setOptions(overrides), ...more]);
 }
 
 /** A command that repeats runs needs the same permission to run their modules. */
@@ -27,19 +26,16 @@ export function codeOption({ code }: Pick<Io, "code">): string[] {
   return code === "allowed" ? ["--allow-code"] : [];
 }
 
-function scenarioCommand(
-  command: "run" | "sweep",
-  file: string,
-  seeds: readonly number[] | null,
-  overrides: readonly string[],
-  ...more: string[]
-) {
-  const sets = overrides.flatMap((override) => ["--set", override]);
-  return shellCommand(["npx", "gossipsim", command, ...fileArguments([file]), ...seedOptions(seeds), ...sets, ...more]);
+function scenarioCommand(command: "run" | "sweep", file: string, options: readonly string[]): string {
+  return shellCommand(["npx", "gossipsim", command, ...fileArguments([file]), ...options]);
+}
+
+export function setOptions(overrides: readonly string[]): string[] {
+  return overrides.flatMap((override) => ["--set", override]);
 }
 
 /** A single number after --seeds would be a count. */
-function seedOptions(seeds: readonly number[] | null): string[] {
+export function seedOptions(seeds: readonly number[] | null): string[] {
   if (seeds === null) return [];
   return seeds.length === 1 ? ["--seed", String(seeds[0])] : ["--seeds", seeds.join(",")];
 }

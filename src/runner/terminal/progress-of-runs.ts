@@ -26,7 +26,7 @@ export function progressOfRuns(
   }
   const width = Math.max(1, Math.min(jobs, runs.length));
   const timeLeft = expectedTimeLeft(shown, workOf, { width, clock: io.now, withWarmUp, unscaled: transferWorkOf });
-  const notice = costNotice(io, { runs, jobs: width, left: timeLeft.now });
+  const notice = costNotice(io, { runs: runs.length, jobs: width, left: timeLeft.now });
   return createProgress(io, { total: runs.length, timeLeft, quiet, notice });
 }
 
@@ -39,11 +39,7 @@ const observed = 3000;
  */
 export function costNotice(
   io: Pick<Io, "now" | "processorTime">,
-  {
-    runs,
-    jobs,
-    left,
-  }: { readonly runs: readonly Scenario[]; readonly jobs: number; readonly left: () => number | null },
+  { runs, jobs, left }: { readonly runs: number; readonly jobs: number; readonly left: () => number | null },
 ): () => string | null {
   const [startedAt, worked] = [io.now(), workClock(io, jobs)];
   let due = observed;
@@ -60,7 +56,7 @@ export function costNotice(
     const isNews =
       told === 0 ? (total * worked()) / passed > quickRun && rest > observed : total > 2 * told || total < told / 2;
     if (!isNews) return null;
-    const heading = told === 0 ? `${countOf(runs.length, "run")} on ${countOf(jobs, "thread")}` : "new estimate";
+    const heading = told === 0 ? `${countOf(runs, "run")} on ${countOf(jobs, "thread")}` : "new estimate";
     const advice = total > longCommand && told <= longCommand ? "; docs/performance.md says how to shorten it" : "";
     told = total;
     return `${heading}: ${formatTime(total)} in all${advice}`;

@@ -12,7 +12,13 @@ import { visibleText } from "../../report/safe-text.ts";
 import { loadScenarios } from "../../runner/files/load-scenarios.ts";
 import { checkReportFile, writeReportFile } from "../../runner/files/report-file.ts";
 import { warnIfTooLarge } from "../../runner/memory/memory-shortfall.ts";
-import { codeOption, fileArguments, shellCommand } from "../../runner/terminal/command-lines.ts";
+import {
+  codeOption,
+  fileArguments,
+  seedOptions,
+  setOptions,
+  shellCommand,
+} from "../../runner/terminal/command-lines.ts";
 import { exitCode } from "../../runner/terminal/exit-code.ts";
 import type { Io } from "../../runner/terminal/io.ts";
 import { progressOfRuns } from "../../runner/terminal/progress-of-runs.ts";
@@ -91,15 +97,8 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
     else writeReportFile(resolve(io.cwd, record), record, text);
     return exitCode.ok;
   }
-  const args = [
-    "verify",
-    ...fileArguments([file]),
-    "--seed",
-    String(seed),
-    "--quiet",
-    ...overrides.flatMap((set) => ["--set", set]),
-  ];
-  args.push(...codeOption(io));
+  const options = [...seedOptions([seed]), "--quiet", ...setOptions(overrides), ...codeOption(io)];
+  const args = ["verify", ...fileArguments([file]), ...options];
   const variants = [
     plain,
     here("everything measured", { wire: "counted", isMeasured: true }),

@@ -82,7 +82,7 @@ describe("the notice", () => {
   function told(total: (now: number) => number, share = 1): string[] {
     let now = 0;
     const io = { now: () => now, processorTime: () => share * now };
-    const notice = costNotice(io, { runs: [ring(), ring()], jobs: 1, left: () => total(now) - now });
+    const notice = costNotice(io, { runs: 2, jobs: 1, left: () => total(now) - now });
     const lines = [];
     for (; share * now <= 9000; now += 100) lines.push(notice());
     return lines.filter((line) => line !== null);

@@ -8,7 +8,13 @@ import { renderPage, renderSummary } from "../../../report/html/page.ts";
 import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { writeReportFolder } from "../../../runner/files/report-folder.ts";
 import { figuresFile, figuresJson } from "../../../runner/files/stored-figures.ts";
-import { codeOption, fileArguments, shellCommand } from "../../../runner/terminal/command-lines.ts";
+import {
+  codeOption,
+  fileArguments,
+  seedOptions,
+  setOptions,
+  shellCommand,
+} from "../../../runner/terminal/command-lines.ts";
 import type { Io } from "../../../runner/terminal/io.ts";
 import type { PageChoice } from "../../report-options.ts";
 import { type ChartFormat, drawCharts, withReplayPictures } from "../draw-charts.ts";
@@ -91,9 +97,9 @@ export async function writeComparison(
 function commandOf({ files, overrides, both, vary, seeds, isReal, metrics }: ComparisonOutput, io: Io): string {
   const options = [
     ...both.flatMap((override) => ["--set-both", override]),
-    ...overrides.flatMap((override) => ["--set", override]),
+    ...setOptions(overrides),
     ...(vary === null ? [] : ["--vary", `${vary.path}=${vary.values.join(",")}`]),
-    ...(seeds === null ? [] : seeds.length === 1 ? ["--seed", String(seeds[0])] : ["--seeds", seeds.join(",")]),
+    ...seedOptions(seeds),
     ...metrics.flatMap((name) => ["--metric", name]),
     ...(isReal ? ["--real"] : []),
     ...codeOption(io),

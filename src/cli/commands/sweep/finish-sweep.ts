@@ -6,7 +6,7 @@ import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { interruptedFolder, writeReportFolder } from "../../../runner/files/report-folder.ts";
 import { figuresFile, figuresJson } from "../../../runner/files/stored-figures.ts";
 import { orNull } from "../../../runner/or-null.ts";
-import { shellCommand } from "../../../runner/terminal/command-lines.ts";
+import { setOptions, shellCommand } from "../../../runner/terminal/command-lines.ts";
 import type { Io } from "../../../runner/terminal/io.ts";
 import type { Plan } from "../../../studies/sweep/plan/plan.ts";
 import { type SweepOutcome, sweepResult } from "../../../studies/sweep/plan/sweep-result.ts";
@@ -85,5 +85,5 @@ function hasCompleteReport(folder: string): boolean {
 }
 
 function setLine(settings: readonly string[]): string {
-  return shellCommand(settings.flatMap((setting) => ["--set", setting]));
+  return shellCommand(setOptions(settings));
 }
