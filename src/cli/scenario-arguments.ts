@@ -12,6 +12,12 @@ export const setOption: Options = {
   describe: "Override a scenario field, as in protocol.maxHops=4; may be repeated",
 };
 
+export const jobsOption: Options = {
+  type: "string",
+  alias: "j",
+  describe: "Parallel runs (default: the number of cores); same results",
+};
+
 export const yesOption: Options = {
   type: "boolean",
   describe: "Start a run even if it needs several times this machine's memory",

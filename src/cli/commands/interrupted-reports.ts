@@ -13,21 +13,9 @@ type Output = Pick<ReportOptions, "folder" | "command" | "charts" | "html" | "sh
 /** Writes and prints what a scenario has measured until an interrupt. */
 export async function reportInterrupted(results: ScenarioResults, output: Output, io: Io): Promise<void> {
   const { reportScenario } = await import("./run/report-scenario.ts");
-  const { scenario, charts, overlayReading } = results.loaded;
-  const { summary } = await reportScenario(
-    { ...results, scenario, isInterrupted: true },
-    {
-      ...output,
-      parquet: false,
-      verbose: false,
-      folder: output.folder && interruptedFolder(output.folder),
-      chartSettings: charts,
-      overlayReading,
-      cwd: io.cwd,
-      width: io.textWidth(),
-      interrupted: new AbortController().signal,
-      warn: (warning) => output.quiet || io.err(`gossipsim: ${warning}\n`),
-    },
-  );
+  const folder = output.folder && interruptedFolder(output.folder);
+  const warn = (warning: string) => output.quiet || io.err(`gossipsim: ${warning}\n`);
+  const options = { ...output, folder, warn, parquet: false, verbose: false, isInterrupted: true };
+  const { summary } = await reportScenario(results, options, io);
   if (!output.quiet) (output.json ? io.err : io.out)(summary());
 }

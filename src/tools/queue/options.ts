@@ -1,5 +1,6 @@
 import type { Arguments, Command } from "../../cli/command.ts";
 import { readJobs } from "../../cli/option-values.ts";
+import { jobsOption } from "../../cli/scenario-arguments.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import type { Io } from "../../runner/terminal/io.ts";
 import type { ExecutorChoice } from "../../studies/sweep/plan/executor.ts";
@@ -7,11 +8,7 @@ import { queueVariable, readQueueAddress } from "./queue-address.ts";
 
 /** The options that say where runs are done. */
 export const executorOptions = {
-  jobs: {
-    type: "string",
-    alias: "j",
-    describe: "Parallel runs (default: the number of cores); same results",
-  },
+  jobs: jobsOption,
   queue: {
     type: "string",
     describe: `Distribute runs to workers through this Redis or Valkey server (redis://host:6379; without a value: $${queueVariable})`,

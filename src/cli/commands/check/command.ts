@@ -3,7 +3,7 @@ import { withSimulator } from "../../../runner/threads/with-simulator.ts";
 import type { Arguments, Command } from "../../command.ts";
 import { readJobs } from "../../option-values.ts";
 import { pageOptions, readPageChoice } from "../../report-options.ts";
-import { setOption, yesOption } from "../../scenario-arguments.ts";
+import { jobsOption, setOption, yesOption } from "../../scenario-arguments.ts";
 import type { CheckRequest } from "./plan.ts";
 import { parseReporters } from "./reporter-choice.ts";
 
@@ -29,11 +29,7 @@ export const check: Command = {
     ...pageOptions,
     "no-html": { type: "boolean", describe: "Do not write the page with the results (reports/report.html)" },
     set: setOption,
-    jobs: {
-      type: "string",
-      alias: "j",
-      describe: "Parallel runs (default: the number of cores); same results",
-    },
+    jobs: jobsOption,
     yes: yesOption,
     verbose: {
       alias: "v",
