@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import v8 from "node:v8";
 import { setEnvironmentData } from "node:worker_threads";
+import { orNull } from "../runner/or-null.ts";
 import { CodeCache, codeCacheKey } from "../runner/threads/code-cache.ts";
 import type * as Program from "./run-process.ts";
 import { tuneV8 } from "./tune-v8.ts";
@@ -32,7 +33,7 @@ async function checkBuild(): Promise<"current" | "rebuilt" | "failed"> {
 
 async function runCommand(): Promise<void> {
   // Before anything else is loaded: yargs asks for it at once.
-  const cwd = workingDirectory();
+  const cwd = orNull(() => process.cwd());
   if (cwd === null) {
     process.stderr.write("gossipsim: the working directory does not exist any more\n");
     process.exitCode = 4;
@@ -57,12 +58,4 @@ function codeCacheFolder(digest: string): string | undefined {
   if (env.NODE_DISABLE_COMPILE_CACHE || env.NODE_V8_COVERAGE || versions.bun || versions.deno) return undefined;
   const runtime = [versions.node, platform, arch, v8.cachedDataVersionTag()].join("-");
   return fileURLToPath(new URL(`../code-cache/${digest}/${runtime}`, import.meta.url));
-}
-
-function workingDirectory(): string | null {
-  try {
-    return process.cwd();
-  } catch {
-    return null;
-  }
 }

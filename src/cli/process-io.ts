@@ -16,16 +16,18 @@ export function processIo(cwd: string): Io {
   const controller = new AbortController();
   onSignal("SIGINT", exitCode.interrupted, controller);
   onSignal("SIGTERM", exitCode.terminated, controller);
+  // Ends the program without a message. Unfinished work must not read as success.
+  const readerGone = new Interrupt("the output is not read any more", exitCode.closedPipe);
   return {
     cwd,
     env,
     out(text) {
-      if (controller.signal.aborted && controller.signal.reason instanceof ReaderGone) return;
+      if (controller.signal.reason === readerGone) return;
       try {
         writeWhole(1, hasColours ? coloured(text) : text);
       } catch (error) {
         if (!(error instanceof ClosedPipe)) throw error;
-        controller.abort(new ReaderGone());
+        controller.abort(readerGone);
       }
     },
     err: writeToStandardError,
@@ -38,13 +40,6 @@ export function processIo(cwd: string): Io {
     cores: availableParallelism(),
     createSimulator,
   };
-}
-
-/** Nobody reads the output any more: stop without a message. Unfinished work must not read as success. */
-class ReaderGone extends Interrupt {
-  constructor() {
-    super("the output is not read any more", exitCode.closedPipe);
-  }
 }
 
 /** The first signal asks for a tidy end, the second ends the program at once. */

@@ -90,14 +90,10 @@ async function render(
     return drawn.map(({ file, title, png }) => ({ file: `${file}.png`, title, png }));
   } catch (error) {
     if (!(error instanceof ChartsUnavailable)) throw error;
-    warnOnce(error.message, warn);
+    if (!warned.has(error.message)) warn(error.message);
+    warned.add(error.message);
     return [];
   }
 }
 
 const warned = new Set<string>();
-
-function warnOnce(warning: string, warn: (warning: string) => void): void {
-  if (!warned.has(warning)) warn(warning);
-  warned.add(warning);
-}

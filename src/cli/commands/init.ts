@@ -56,7 +56,7 @@ export const init: Command = {
       // Before the scenario: a scenario without it would be in the way of another attempt.
       if (schema === null) writeReportFile(...beside(schemaCopy), readFileSync(schemaFile));
       writeReportFile(path, file, fromTemplate(template, nameFor(file, template), schema ?? schemaCopy));
-      const command = commandOfTemplate(template);
+      const [, command = "run"] = /^(sweep|tune):/m.exec(readTemplate(template)) ?? [];
       const line = shellCommand(["npx", "gossipsim", command, file, ...(module === null ? [] : ["--allow-code"])]);
       io.out(`wrote ${files.join(" and ")}; run it with: ${line}\n`);
       return exitCode.ok;
@@ -70,7 +70,10 @@ const schemaCopy = "scenario.schema.json";
 const listTemplates: ReturnType<Command["prepare"]> = async (io) => {
   const names = templateNames();
   const width = names.reduce((most, name) => Math.max(most, name.length), 0);
-  for (const name of names) io.out(`${name.padEnd(width)}  ${templateQuestion(name)}\n`);
+  for (const name of names) {
+    const [, question = ""] = /^description: (.*)$/m.exec(readTemplate(name)) ?? [];
+    io.out(`${name.padEnd(width)}  ${question}\n`);
+  }
   return exitCode.ok;
 };
 
@@ -99,16 +102,6 @@ const folder = join(packageFolder, "templates");
 export function templateNames(): string[] {
   const names = readdirSync(folder).flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? []);
   return [usualTemplate, ...names.filter((name) => name !== usualTemplate).sort()];
-}
-
-/** One line about the template. */
-function templateQuestion(template: string): string {
-  return /^description: (.*)$/m.exec(readTemplate(template))?.[1] ?? "";
-}
-
-/** The command that answers its question. */
-function commandOfTemplate(template: string): string {
-  return /^(sweep|tune):/m.exec(readTemplate(template))?.[1] ?? "run";
 }
 
 /**

@@ -17,9 +17,8 @@ export const schema: Command = {
   },
   examples: [["schema > scenario.schema.json", "save it for an editor"]],
   prepare: (given) => async (io) => {
-    io.out(
-      readFileSync(given.flag("events") ? join(packageFolder, "schema", "events.schema.json") : schemaFile, "utf8"),
-    );
+    const file = given.flag("events") ? join(packageFolder, "schema", "events.schema.json") : schemaFile;
+    io.out(readFileSync(file, "utf8"));
     return exitCode.ok;
   },
 };

@@ -1,13 +1,4 @@
-import {
-  accessSync,
-  appendFileSync,
-  constants,
-  mkdirSync,
-  realpathSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { accessSync, constants, mkdirSync, realpathSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
 import { writeWholeFile } from "../../node/files/write-file.ts";
@@ -53,16 +44,6 @@ export function writeReportFile(path: string, shown: string, content: string | U
 export function writeOwnFile(path: string, shown: string, kind: FileKind, content: string | Uint8Array): void {
   checkOwnFile(path, shown, kind);
   writeReportFile(path, shown, content);
-}
-
-/** Appends to a file that others write to as well. Throws `UserError`. */
-export function appendToFile(path: string, shown: string, text: string): void {
-  writingTo(shown, () => appendFileSync(path, text));
-}
-
-/** Bytes; 0 where there is no such file. */
-export function sizeOf(path: string): number {
-  return statSync(path, { throwIfNoEntry: false })?.size ?? 0;
 }
 
 /** A link to a file elsewhere stays a link. */

@@ -65,11 +65,11 @@ export function readSides(request: SidesRequest, source: Source): ComparedSide[]
   const varied = sides
     .flatMap((side) => (side.kind === "scenario" ? side.overrides.slice(request.both.length) : []))
     .map((setting) => setting.slice(0, setting.indexOf("=")));
-  const alike = sidesWith(commonValues((values) => sidesWith(values).map(scenarioOf), varied));
+  const alike = sidesWith(commonValues((values) => sidesWith(values).map(scenarioOfSide), varied));
   return alike.map((side) => withCommonShares(side, alike, request.metrics));
 }
 
-function scenarioOf(side: ComparedSide) {
+export function scenarioOfSide(side: ComparedSide) {
   return (side.kind === "report" ? side.report : side.loaded).scenario;
 }
 
@@ -80,7 +80,9 @@ function withCommonShares(
   metrics: readonly string[],
 ): ComparedSide {
   if (side.kind === "scenario") {
-    const scenario = sides.map(scenarioOf).reduce<Scenario>(withSharesOf, withSharesFor(side.loaded.scenario, metrics));
+    const scenario = sides
+      .map(scenarioOfSide)
+      .reduce<Scenario>(withSharesOf, withSharesFor(side.loaded.scenario, metrics));
     return { ...side, loaded: { ...side.loaded, scenario } };
   }
   const [problem] = metrics.flatMap((name) => whyShareIsMissing(name, side.report.runs[0]?.metrics ?? {}) ?? []);
@@ -96,10 +98,6 @@ function withValues(side: ComparedSide, values: AutoValues, source: Source): Com
   if (pinned.length === 0) return side;
   const again = readSide(file, [...overrides, ...pinned], loaded.scenario.seeds, source);
   return { ...again, name, settings, place, ...(again.kind === "scenario" && { hasAutoDuration }) };
-}
-
-export function scenarioNameOf(side: ComparedSide): string {
-  return scenarioOf(side).name;
 }
 
 /** They have the scenarios' names; when those are equal, the names of the files or the replaced values. */

@@ -19,7 +19,7 @@ import type { Io } from "../../../runner/terminal/io.ts";
 import type { PageChoice } from "../../report-options.ts";
 import { type ChartFormat, drawCharts, withReplayPictures } from "../draw-charts.ts";
 import { openFile } from "../open-file.ts";
-import { type ComparedSide, type SidesRequest, scenarioNameOf } from "./compared-side.ts";
+import { type ComparedSide, type SidesRequest, scenarioOfSide } from "./compared-side.ts";
 
 export interface ComparisonOutput extends SidesRequest, PageChoice {
   readonly charts: ChartFormat;
@@ -28,7 +28,7 @@ export interface ComparisonOutput extends SidesRequest, PageChoice {
 /** Comparisons of one scenario with different values get different folders. */
 export function comparisonFolder(sides: readonly ComparedSide[], out: string, request: SidesRequest): string {
   const { files, overrides, vary, isReal } = request;
-  const [first, ...later] = sides.map(scenarioNameOf);
+  const [first, ...later] = sides.map((side) => scenarioOfSide(side).name);
   const parent = out.replace(/[/\\]+$/, "");
   if (vary !== null) return `${parent}/${first}-by-${fileNameOf(`${vary.path}=${vary.values.join("+")}`)}`;
   const changes = [...overrides, ...(isReal ? ["real"] : [])];
@@ -54,15 +54,9 @@ const maxName = 80;
 /** `recordings`: of the first run of each side; null where there is none. Returns the files to open first. */
 export async function writeComparison(
   compared: ComparedReports,
-  {
-    folder,
-    recordings,
-    sides,
-  }: {
-    readonly sides: readonly ComparedSide[];
-    readonly folder: string;
-    readonly recordings: readonly (Uint8Array | null)[];
-  },
+  folder: string,
+  sides: readonly ComparedSide[],
+  recordings: readonly (Uint8Array | null)[],
   request: ComparisonOutput,
   io: Io,
 ): Promise<[label: string, path: string][]> {

@@ -5,10 +5,11 @@ import { parseNode } from "../../../gossip/peers/address-book.ts";
 import { backgrounds, type Release, releases } from "../../../gossip/releases/versions.ts";
 import { draining } from "../../../gossip/wire/readable-values.ts";
 import type { Random } from "../../../kernel/random.ts";
+import type { NodeTimers } from "../../../node/app/timers.ts";
 import { isForeignNode } from "../../../node/process/own-descriptor.ts";
 import type { RealNode } from "../../../node/process/real-node.ts";
+import type { Timetable } from "../../../simulation/workload/publishers.ts";
 import { OwnPublishers } from "./own-publishers.ts";
-import { ProcessTimetable } from "./process-timetable.ts";
 
 /**
  * Whether the cluster is known to be an imitation: a `gossipsim node` holds the first range, and no node of another
@@ -42,11 +43,24 @@ export function imitate(node: RealNode, { release, random }: { release: Release;
     background: { ...backgrounds[release], use: release },
     clusterId: platform.clusterId,
     isFounder: platform.founds,
-    scheduler: new ProcessTimetable(timers),
+    scheduler: timetableOn(timers),
     random,
   });
   const background = new Background(random.fork("background"), publishers);
   background.nodeStarted(id);
   background.nodeConnected(id);
   node.beforeLeaving(() => void platform.gossip.addInfo(`distsql-draining:${id}`, draining(true), 0));
+}
+
+/** Lets the workloads of a simulation run on the timers of a real node. Times are nanoseconds since it was made. */
+function timetableOn(timers: NodeTimers): Timetable {
+  const start = performance.now();
+  const now = () => Math.round((performance.now() - start) * 1e6);
+  return {
+    get now() {
+      return now();
+    },
+    schedule: (delay, action) => timers.after(delay, action),
+    scheduleAt: (time, action) => timers.after(Math.max(0, time - now()), action),
+  };
 }

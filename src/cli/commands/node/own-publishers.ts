@@ -2,13 +2,11 @@ import type { CockroachPublishers, RangeView } from "../../../cockroach/workload
 import type { Gossip } from "../../../gossip/gossip.ts";
 import { clusterIdKey, sentinelKey, systemConfigKey } from "../../../gossip/keys.ts";
 import type { GossipOptions } from "../../../gossip/releases/options.ts";
-import type { NodeDescriptor } from "../../../gossip/wire/descriptors.ts";
-import { encodeStoreDescriptor } from "../../../gossip/wire/descriptors.ts";
+import { encodeStoreDescriptor, type NodeDescriptor } from "../../../gossip/wire/descriptors.ts";
 import { readableValue, type ValueContext } from "../../../gossip/wire/readable-values.ts";
 import type { Random } from "../../../kernel/random.ts";
 import type { BackgroundSettings } from "../../../scenario/cockroach/settings.ts";
-import type { Publication } from "../../../simulation/workload/publishers.ts";
-import type { ProcessTimetable } from "./process-timetable.ts";
+import type { Publication, Timetable } from "../../../simulation/workload/publishers.ts";
 
 export interface OwnPublishersOptions {
   readonly gossip: Gossip;
@@ -18,7 +16,7 @@ export interface OwnPublishersOptions {
   readonly clusterId: Uint8Array;
   /** Whether the node made the cluster, and so holds its first range. */
   readonly isFounder: boolean;
-  readonly scheduler: ProcessTimetable;
+  readonly scheduler: Timetable;
   readonly random: Random;
 }
 
@@ -27,7 +25,7 @@ export interface OwnPublishersOptions {
  * cluster, and so holds the first range; what follows from that is published by the founder only.
  */
 export class OwnPublishers implements CockroachPublishers {
-  readonly scheduler: ProcessTimetable;
+  readonly scheduler: Timetable;
   readonly random: Random;
   readonly nodeCount: number;
   readonly descriptors = true;
