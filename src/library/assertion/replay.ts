@@ -32,12 +32,8 @@ function describes({ file, set }: FileOrigin, scenario: Scenario, cwd: string): 
 const folder = "reports/replays";
 
 function saved(name: string, tree: WrittenMapping, cwd: string): FileOrigin | undefined {
-  const file = writeReplayFile(
-    name,
-    "yaml",
-    scenarioTextIn(folder, tree, ["The scenario of a failed test."], cwd),
-    cwd,
-  );
+  const text = scenarioTextIn(folder, tree, ["The scenario of a failed test."], cwd);
+  const file = writeReplayFile(name, "yaml", text, cwd);
   return file === undefined ? undefined : { file, set: [] };
 }
 
