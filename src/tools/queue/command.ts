@@ -1,20 +1,9 @@
-import type { Arguments, Command } from "../../cli/command.ts";
+import type { Command } from "../../cli/command.ts";
 import { readJobs } from "../../cli/option-values.ts";
 import { parseDuration, QuantityError } from "../../kernel/units.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import { withSimulator } from "../../runner/threads/with-simulator.ts";
 import { queueVariable, readQueueAddress } from "./queue-address.ts";
-
-interface WorkerRequest {
-  /** Undefined: taken from the environment. */
-  readonly queue: string | undefined;
-  /** Parallel runs; null: one per core. */
-  readonly jobs: number | null;
-  /** Milliseconds; null: forever. */
-  readonly idle: number | null;
-  /** Milliseconds. */
-  readonly maxRunTime: number;
-}
 
 /** `worker`: executes the runs of sweeps that were started on other machines. */
 export const worker: Command = {
@@ -41,9 +30,12 @@ export const worker: Command = {
     ],
   ],
   prepare: (given) => {
-    const request = readRequest(given);
+    const askedJobs = readJobs(given);
+    const idleText = given.text("idle");
+    const idle = idleText === undefined ? null : parseWait("--idle", idleText);
+    const maxRunTime = parseWait("--max-run-time", given.text("max-run-time") ?? "24h");
     return async (io) => {
-      const address = readQueueAddress(request.queue, io.env);
+      const address = readQueueAddress(given.text("queue"), io.env);
       if (address === null) {
         throw new UserError(`worker: expected --queue redis://host:6379, or the same in ${queueVariable}`);
       }
@@ -55,10 +47,9 @@ export const worker: Command = {
             "give the sweep and its workers the same secret, such as: openssl rand -hex 32",
         );
       }
-      const jobs = request.jobs ?? io.cores;
+      const jobs = askedJobs ?? io.cores;
       await withSimulator(io, { min: jobs, max: jobs }, async (simulator) => {
         const { processQueue } = await import("./process-queue.ts");
-        const { idle, maxRunTime } = request;
         await processQueue({ address, signer, jobs, idle, maxRunTime }, simulator, io);
       });
       io.interrupted.throwIfAborted();
@@ -67,20 +58,10 @@ export const worker: Command = {
   },
 };
 
-function readRequest(given: Arguments): WorkerRequest {
-  const idle = given.text("idle");
-  const maxRunTime = given.text("max-run-time") ?? "24h";
-  return {
-    queue: given.text("queue"),
-    jobs: readJobs(given),
-    idle: idle === undefined ? null : parseWait("--idle", idle),
-    maxRunTime: parseWait("--max-run-time", maxRunTime),
-  };
-}
-
 /** Timers cannot wait longer. */
 const longest = 24 * 24 * 3600 * 1000;
 
+/** Returns milliseconds. */
 function parseWait(option: string, text: string): number {
   try {
     const milliseconds = parseDuration(text) / 1e6;

@@ -14,7 +14,7 @@ import type { Simulator } from "../../runner/threads/simulator.ts";
 import { isProgram } from "../../scenario/protocol/settings.ts";
 import { connectQueue, load, type QueueConnection, untilReady } from "./connect.ts";
 import type { Participant, RunOutcome, RunProgress } from "./messages.ts";
-import { deregister, heartbeat, heartbeatInterval, listActive } from "./presence.ts";
+import { stayPresent } from "./presence.ts";
 import type { QueueAddress } from "./queue-address.ts";
 import { jobIdOf, keepQueue, keepRun, keepSeconds, prefix, queueName, workerOptions } from "./run-queue.ts";
 import { openRequest } from "./run-state.ts";
@@ -62,22 +62,22 @@ export async function processQueue(options: WorkerOptions, simulator: Simulator,
     rest.over();
     refusals.over();
     keepRun(redis, id).catch(refusals.note);
-    const run = tally.begin();
+    tally.begin();
     try {
       await connection.settled();
       const saved = await results.find(id);
       if (saved !== null) {
-        run.end(null);
+        tally.end(null);
         return saved;
       }
       interrupted.throwIfAborted();
       const outcome = await answer(job, { scenarios, simulator, ...options });
-      run.end(outcome.kind === "gone" ? "returned" : outcome.kind);
+      tally.end(outcome.kind === "gone" ? "returned" : outcome.kind);
       const result = signed(outcome);
       if (outcome.kind === "done") results.save(id, result).catch(refusals.note);
       return result;
     } catch (error) {
-      run.end(interrupted.aborted ? "returned" : "failed");
+      tally.end(interrupted.aborted ? "returned" : "failed");
       return interrupted.aborted ? await giveBack(job, token) : signed(failure(error));
     } finally {
       rest.begin();
@@ -93,7 +93,7 @@ export async function processQueue(options: WorkerOptions, simulator: Simulator,
   );
   await untilReady(worker, connection, address);
   io.err(`gossipsim ${engineVersion()} processes runs from ${address.shown} on ${countOf(jobs, "thread")}\n`);
-  const signs = announce(connection, tally);
+  const withdraw = announce(connection, tally);
   rest.begin();
   try {
     await Promise.race([worker.run(), rest.ended, aborted(interrupted, worker)]);
@@ -103,7 +103,7 @@ export async function processQueue(options: WorkerOptions, simulator: Simulator,
       await worker.pause(true);
       await simulator.close();
     }
-    await signs.close();
+    await withdraw();
     await leave(worker, connection);
     tally.close();
   }
@@ -179,12 +179,11 @@ function idleTimer(milliseconds: number | null) {
 const maxWarnings = 5;
 
 /** Announces this worker, and warns once for each other version that studies wait for. */
-function announce({ redis, isThere, refusals }: QueueConnection, { say }: QueueProgress) {
+function announce(connection: QueueConnection, { say }: QueueProgress): () => Promise<void> {
   const me: Participant = { id: randomUUID(), name: hostname(), engine: engineVersion() };
   const warned = new Set<string>();
-  const sign = async (): Promise<void> => {
-    await heartbeat(redis, "workers", me);
-    for (const { name, engine } of await listActive(redis, "studies")) {
+  return stayPresent(connection, "workers", me, (studies) => {
+    for (const { name, engine } of studies) {
       if (engine === me.engine || warned.has(engine) || warned.size === maxWarnings) continue;
       warned.add(engine);
       const study = JSON.stringify(name);
@@ -192,17 +191,7 @@ function announce({ redis, isThere, refusals }: QueueConnection, { say }: QueueP
         `the study ${study} waits for gossipsim ${engine}, and this is ${me.engine}; its runs are left to other workers`,
       );
     }
-  };
-  // Without a connection this is pointless; the next heartbeat will do it.
-  const tick = () => void sign().catch(refusals.note);
-  tick();
-  const timer = setInterval(tick, heartbeatInterval);
-  return {
-    async close() {
-      clearInterval(timer);
-      if (isThere()) await deregister(redis, "workers", me).catch(() => {});
-    },
-  };
+  });
 }
 
 /** Milliseconds to wait for an orderly disconnect. */
@@ -254,16 +243,13 @@ function keyOf(jobId: string): string {
 
 /** Shows what a worker does: a line at the bottom of a terminal, and a summary at the end. */
 interface QueueProgress {
-  begin(): TrackedRun;
+  begin(): void;
+  /** Null for a run that had been done already. */
+  end(how: keyof Counts | null): void;
   /** Prints a line about something else. */
   readonly say: (text: string) => void;
   /** Prints the summary. */
   close(): void;
-}
-
-interface TrackedRun {
-  /** Null for a run that had been done already. */
-  end(how: keyof Counts | null): void;
 }
 
 interface Counts {
@@ -284,13 +270,11 @@ function createWorkerProgress(io: Io): QueueProgress {
     begin() {
       underWay++;
       draw();
-      return {
-        end(how) {
-          underWay--;
-          if (how !== null) counts[how]++;
-          draw();
-        },
-      };
+    },
+    end(how) {
+      underWay--;
+      if (how !== null) counts[how]++;
+      draw();
     },
     say(text) {
       clear();

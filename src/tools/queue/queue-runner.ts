@@ -6,7 +6,7 @@ import type { SweepJob, SweepRunner } from "../../runner/jobs/sweep-runner.ts";
 import type { OnProgress, RunSummary } from "../../runner/threads/simulator.ts";
 import { connectQueue, load, type QueueConnection, untilReady } from "./connect.ts";
 import type { Participant, QueuedRun } from "./messages.ts";
-import { deregister, heartbeat, heartbeatInterval, listActive } from "./presence.ts";
+import { stayPresent } from "./presence.ts";
 import type { QueueAddress } from "./queue-address.ts";
 import { formatRefusal, isRefusal } from "./refusals.ts";
 import { jobIdOf, keepRun, queueName, queueOptions } from "./run-queue.ts";
@@ -38,8 +38,7 @@ export async function queueRunner(
   queue.on("error", connection.refusals.note);
   await untilReady(queue, connection, address);
   const scenarios = new ScenarioStore(redis);
-  const me: Participant = { id: randomUUID(), name: study, engine: engineVersion() };
-  const workers = workerWatch(connection, me, address.shown, warn);
+  const withdraw = announce(connection, study, address.shown, warn);
   const waiting = new Set<WaitingRun>();
   let checking = false;
   let closed = false;
@@ -117,7 +116,7 @@ export async function queueRunner(
     async close() {
       closed = true;
       for (const run of waiting) run.end(() => run.reject(closedError()));
-      await workers.close();
+      await withdraw();
       connection.close();
     },
   };
@@ -148,32 +147,17 @@ function closedError(): Error {
   return new Error("the sweep was closed");
 }
 
-/** Announces this sweep to the workers, and warns when none of them can do its runs. */
-function workerWatch(
-  { redis, isThere, refusals }: QueueConnection,
-  me: Participant,
-  shown: string,
-  warn: (text: string) => void,
-) {
+/** Announces a sweep to the workers, and warns when none of them can do its runs. */
+function announce(connection: QueueConnection, study: string, shown: string, warn: (text: string) => void) {
+  const me: Participant = { id: randomUUID(), name: study, engine: engineVersion() };
   let reported: string | null = null;
   let heartbeats = 0;
-  const watch = async (): Promise<void> => {
-    await heartbeat(redis, "studies", me);
-    const warning = missingWorkers(await listActive(redis, "workers"), me.engine, shown);
+  return stayPresent(connection, "studies", me, (workers) => {
+    const warning = missingWorkers(workers, me.engine, shown);
     // Workers may be about to start: do not warn at the first heartbeat.
     if (heartbeats++ > 0 && warning !== null && warning !== reported) warn(warning);
     if (heartbeats > 1) reported = warning;
-  };
-  // Without a connection this is pointless; the next heartbeat will do it.
-  const sign = () => void watch().catch(refusals.note);
-  sign();
-  const timer = setInterval(sign, heartbeatInterval);
-  return {
-    async close() {
-      clearInterval(timer);
-      if (isThere()) await deregister(redis, "studies", me).catch(() => {});
-    },
-  };
+  });
 }
 
 function missingWorkers(workers: readonly Participant[], engine: string, shown: string): string | null {

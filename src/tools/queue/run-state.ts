@@ -36,20 +36,15 @@ export function runStateOf(job: JobState, signer: Signer): RunState {
   }
   const { success, data } = runOutcome.safeParse(value);
   if (!success) return { kind: "failed", error: new UserError("the result in the queue is malformed") };
-  if (data.kind === "gone") return data;
-  return data.kind === "done" ? data : { kind: "failed", error: errorOf(data) };
+  if (data.kind !== "failed") return data;
+  const { message, stack } = data;
+  const error = stack === null ? new UserError(message) : Object.assign(new Error(message), { stack });
+  return { kind: "failed", error };
 }
 
 /** The queue itself fails a run only when its workers keep dying. */
 function lostWorkers({ stalledCounter }: JobState): UserError {
   return new UserError(`${stalledCounter} workers died while doing this run; their machines may be short of memory`);
-}
-
-function errorOf({ message, stack }: { readonly message: string; readonly stack: string | null }): Error {
-  if (stack === null) return new UserError(message);
-  const error = new Error(message);
-  error.stack = stack;
-  return error;
 }
 
 type JobState = Pick<Job, "id" | "finishedOn" | "failedReason" | "stalledCounter" | "progress" | "returnvalue">;
