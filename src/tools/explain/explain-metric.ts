@@ -42,13 +42,8 @@ export async function explainMetric(
   const { what } = decided.case;
   if (what.type === "connection") {
     const history = await ask({ about: "connection", nodes: what.nodes });
-    return {
-      decided,
-      spread: null,
-      arrived: null,
-      history,
-      text: `${head}\n\n${connectionText(what.nodes, history, label)}`,
-    };
+    const text = `${head}\n\n${connectionText(what.nodes, history, label)}`;
+    return { decided, spread: null, arrived: null, history, text };
   }
   if (what.type === "view") {
     const views = await ask({ about: "views", subject: what.peer });

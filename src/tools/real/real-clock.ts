@@ -31,7 +31,7 @@ export class RealClock {
     }
     this.#isWorking = true;
     try {
-      this.#catchUp();
+      this.#scheduler.catchUp(Math.max(this.#now, this.#scheduler.now));
       action();
       this.#scheduler.catchUp(this.#scheduler.now);
     } catch (error) {
@@ -74,11 +74,6 @@ export class RealClock {
 
   get #now(): Time {
     return Math.min(this.#until, Math.round((performance.now() - this.#start) * 1e6));
-  }
-
-  #catchUp(): void {
-    const now = Math.max(this.#now, this.#scheduler.now);
-    this.#scheduler.catchUp(now);
   }
 }
 

@@ -16,9 +16,11 @@ import type { GrpcSink } from "../../node/grpc/timer-activity.ts";
 import type { Job } from "../../simulation/job.ts";
 import type { SystemHost } from "../../simulation/system.ts";
 import type { GrpcServer, GrpcThread } from "./grpc-threads.ts";
-import { leadToServer, Tunnel, type TunnelOwner } from "./tunnel.ts";
+import { leadToServer, Tunnel } from "./tunnel.ts";
 
-export interface RealRun extends TunnelOwner {
+export interface RealRun {
+  /** Runs an action as part of the run. */
+  readonly enter: (action: () => void) => void;
   readonly compresses: boolean;
   readonly pingInterval: Duration;
   /** These payload bytes leave a host. */
@@ -58,7 +60,7 @@ export class RealHost extends CockroachNode {
   override listen(): void {
     const { endpoint } = this.host;
     endpoint.listen((end) => {
-      const tunnel = new Tunnel(this.run, endpoint, end);
+      const tunnel = new Tunnel(this.run.enter, endpoint, end);
       void this.#server.port.then((port) =>
         leadToServer(tunnel, port, (address) => {
           this.#incoming.set(address, end);
@@ -73,7 +75,7 @@ export class RealHost extends CockroachNode {
     const { clusterId, resolve } = this.options;
     const target = assertDefined(resolve(address) ?? undefined);
     const { run } = this;
-    const tunnel = new Tunnel(run, this.host.endpoint, target);
+    const tunnel = new Tunnel(run.enter, this.host.endpoint, target);
     const client: GossipClient = new GossipClient(address, this.#entered(handler, tunnel.outlet), {
       ownAddress: this.options.address,
       clusterId,
@@ -136,17 +138,15 @@ export class RealHost extends CockroachNode {
   }
 }
 
+type Outlet<Message> = GrpcSink & { send(message: Message): void; close(reason: string | null): void };
+
 /** A stream over gRPC as the core and the host's jobs use it. */
 class TracedStream<Message extends Request | Response> implements SimulatedSink {
   readonly #host: RealHost;
-  readonly #stream: GrpcSink & { send(message: Message): void; close(reason: string | null): void };
+  readonly #stream: Outlet<Message>;
   readonly #end: StreamEnd;
 
-  constructor(
-    host: RealHost,
-    stream: GrpcSink & { send(message: Message): void; close(reason: string | null): void },
-    end: StreamEnd,
-  ) {
+  constructor(host: RealHost, stream: Outlet<Message>, end: StreamEnd) {
     this.#host = host;
     this.#stream = stream;
     this.#end = end;

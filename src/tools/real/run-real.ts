@@ -1,6 +1,5 @@
 import type { Outside } from "../../cockroach/cluster.ts";
-import type { Time } from "../../kernel/time.ts";
-import { second } from "../../kernel/time.ts";
+import { second, type Time } from "../../kernel/time.ts";
 import type { MessageParts, NetworkObserver, TransportComponent } from "../../network/observer.ts";
 import { bareTcp } from "../../network/tcp/overhead.ts";
 import type { RealTime } from "../../report/run/report.ts";

@@ -3,12 +3,6 @@ import { Duplex } from "node:stream";
 import type { Endpoint } from "../../network/endpoint.ts";
 import type { StreamEnd, StreamHandler } from "../../network/tcp/stream.ts";
 
-/** The run, as seen by a tunnel. */
-export interface TunnelOwner {
-  /** Runs an action as part of the run. */
-  readonly enter: (action: () => void) => void;
-}
-
 /**
  * One end of a connection that the scenario's network carries, with its latency, jitter, rates, losses and partitions,
  * in real time. To gRPC it is a socket.
@@ -26,17 +20,17 @@ export class Tunnel extends Duplex {
         else this.destroy(new Error(reason));
       }),
   };
-  readonly #owner: TunnelOwner;
+  readonly #enter: (action: () => void) => void;
   readonly #host: Endpoint;
   /** Data to be written once the connection is open; null from then on. */
   #whenOpen: (() => void)[] | null;
 
-  /** Dials, or takes the end of a connection that another host has dialled. */
-  constructor(owner: TunnelOwner, host: Endpoint, peer: Endpoint | StreamEnd) {
+  /** Dials, or takes the end of a connection that another host has dialled. `enter` is that of the run. */
+  constructor(enter: (action: () => void) => void, host: Endpoint, peer: Endpoint | StreamEnd) {
     super();
     // Prevents an uncaught error after the socket was released; HTTP/2 also learns about errors from "close".
     this.on("error", () => {});
-    this.#owner = owner;
+    this.#enter = enter;
     this.#host = host;
     const isDialled = "stream" in peer;
     this.#whenOpen = isDialled ? null : [];
@@ -56,7 +50,7 @@ export class Tunnel extends Duplex {
   }
 
   #write(bytes: Buffer, callback: () => void): void {
-    this.#owner.enter(() => {
+    this.#enter(() => {
       const send = () => this.#send(bytes, callback);
       if (this.#whenOpen !== null) this.#whenOpen.push(send);
       else if (this.#host.isPaused) this.#host.whenResumed(send);
@@ -65,7 +59,7 @@ export class Tunnel extends Duplex {
   }
 
   override _destroy(error: Error | null, callback: (error: Error | null) => void): void {
-    this.#owner.enter(() => this.outlet.close());
+    this.#enter(() => this.outlet.close());
     callback(error);
   }
 

@@ -1,3 +1,4 @@
+import type { EventWindow } from "../../measure/events/event-window.ts";
 import { fingerprintEvents, Hash } from "../../measure/events/fingerprint.ts";
 import type { Probe } from "../../simulation/trace.ts";
 
@@ -35,10 +36,7 @@ export function marksProbe(): Probe & { marks(): EventMarks } {
 }
 
 /** The range of event numbers in which two runs first differ, or null if the runs are the same. */
-export function firstDifferentSpan(
-  a: EventMarks,
-  b: EventMarks,
-): { readonly from: number; readonly to: number } | null {
+export function firstDifferentSpan(a: EventMarks, b: EventMarks): EventWindow | null {
   if (a.fingerprint === b.fingerprint && a.events === b.events) return null;
   const step = Math.max(a.step, b.step);
   const at = ({ step: own, marks }: EventMarks, events: number) => marks[events / own - 1];

@@ -1,6 +1,7 @@
 import { execFile } from "node:child_process";
 import { resolve } from "node:path";
 import { Remarks } from "../../cli/remarks.ts";
+import { assertDefined } from "../../kernel/assert.ts";
 import { formatCount } from "../../kernel/units.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import type { EventWindow } from "../../measure/events/event-window.ts";
@@ -107,11 +108,10 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
       : []),
     ...request.nodes.map((node) => under(node, args, io)),
   ];
-  const marks = await Promise.all(variants.map((variant) => variant.run()));
+  const results = await Promise.all(variants.map(async (variant) => ({ variant, marks: await variant.run() })));
   progress.clear();
 
-  const [reference, ...others] = variants.map((variant, index) => ({ variant, marks: marks[index] as EventMarks }));
-  if (reference === undefined) throw new Error("there is always a first variant");
+  const reference = assertDefined(results[0]);
   // Another version may resolve the same file to other settings, so equal events count whatever the digest says.
   if (other !== null && other.settings !== settingsOf(scenario) && firstDifferentSpan(reference.marks, other) !== null)
     throw otherSettings(against, other);
@@ -119,7 +119,7 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
   io.out(
     `${scenario.name}, seed ${seed}: ${countOf(reference.marks.events, "event")}, ${reference.marks.fingerprint}\n`,
   );
-  for (const { variant, marks } of others) {
+  for (const { variant, marks } of results.slice(1)) {
     const span = firstDifferentSpan(reference.marks, marks);
     const found = span === null ? "the same" : await difference(reference.variant, variant, span);
     isSame &&= span === null;
@@ -131,7 +131,7 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
     const found = span === null ? "the same" : await differenceFrom(span, plain, args);
     io.out(visibleText(`  ${against} (${other.machine}): ${found}\n`));
   }
-  const isSealed = await checkApplication({ scenario, seed }, simulator, io);
+  const isSealed = await checkApplication(scenario, seed, simulator, io);
   return isSame && isSealed ? exitCode.ok : exitCode.violated;
 }
 
@@ -139,11 +139,7 @@ export async function verifyFile(request: VerifyRequest, simulator: Simulator, i
  * Whether a user's application, protocol or policy, if there is one, keeps to its host. Two runs may well agree
  * although it reads the real clock.
  */
-async function checkApplication(
-  { scenario, seed }: { scenario: Scenario; seed: number },
-  simulator: Simulator,
-  io: Io,
-): Promise<boolean> {
+async function checkApplication(scenario: Scenario, seed: number, simulator: Simulator, io: Io): Promise<boolean> {
   const isProtocol = protocolModuleOf(scenario) !== null;
   const { customPolicy } = scenario;
   const withPolicy = customPolicy
@@ -245,13 +241,8 @@ async function difference(a: Variant, b: Variant, { from, to }: EventWindow): Pr
 /** The other machine is not here: it has to print its own events. */
 async function differenceFrom(span: EventWindow, { replay }: Variant, args: readonly string[]): Promise<string> {
   const { lines } = await replay({ from: Math.max(1, span.from - linesBefore), to: span.to });
-  const command = shellCommand([
-    "npx",
-    "gossipsim",
-    ...args.filter((arg) => arg !== "--quiet"),
-    "--events",
-    `${span.from}-${span.to}`,
-  ]);
+  const shown = args.filter((arg) => arg !== "--quiet");
+  const command = shellCommand(["npx", "gossipsim", ...shown, "--events", `${span.from}-${span.to}`]);
   return [
     `different from one of the events ${formatSpan(span)} on, which here are`,
     ...lines.map((line) => `    ${line}`),

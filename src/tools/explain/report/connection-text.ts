@@ -20,7 +20,7 @@ export function connectionText(
   const rows = events.map(({ time, node, event, places: then }) => [
     exactTime(time),
     `node ${label(node)}`,
-    formatEvent(event, [a, b], node, label),
+    formatEvent(event, node === a ? b : a, label),
     event.type === "up" || event.type === "down" ? "" : shortPlaces(then),
   ]);
   const table = rows.length === 0 ? [] : [...columns([["time", "", "", "in, out"], ...rows], "l"), "", ...legend, ""];
@@ -77,13 +77,7 @@ const dialCauses = {
   policy: "its neighbour in the fixed topology, or a peer that its policy chose",
 } as const;
 
-function formatEvent(
-  event: PairEvent["event"],
-  [a, b]: readonly [number, number],
-  node: number,
-  label: NodeLabel,
-): string {
-  const other = node === a ? b : a;
+function formatEvent(event: PairEvent["event"], other: number, label: NodeLabel): string {
   switch (event.type) {
     case "up":
       return "is up";

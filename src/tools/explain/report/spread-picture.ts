@@ -44,14 +44,8 @@ export function spreadPicture(spread: Spread, node: number | null, label: NodeLa
       { x: sentAt - publishedAt, y: start },
       { x: receivedAt - publishedAt, y: end },
     ];
-    return [
-      {
-        ...looks[kind],
-        kind: "line",
-        points,
-        label: kind === "main" ? `path to node ${label(target)}` : looks[kind].label,
-      },
-    ];
+    const legend = kind === "main" ? `path to node ${label(target)}` : looks[kind].label;
+    return [{ ...looks[kind], kind: "line", points, label: legend }];
   };
   const curves = spread.copies.flatMap(lineOf).sort((a, b) => (a.width ?? 0) - (b.width ?? 0));
   return {

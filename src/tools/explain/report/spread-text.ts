@@ -85,7 +85,8 @@ function lines(texts: readonly string[]): string {
 function hopTable({ publishedAt }: Spread, path: readonly Arrival[], label: NodeLabel): string[] {
   const total = sumOfDelays(path.map(({ delays }) => delays));
   const causes = delayCauses.filter((cause) => total[cause] !== undefined);
-  const cells = (delays: Delays) => causes.map((cause) => durationCell(delays[cause]));
+  const cells = (delays: Delays) =>
+    causes.map((cause) => (delays[cause] === undefined ? "" : formatDuration(delays[cause])));
   const rows = path.map(({ from, node, time, delays }) => [
     `${label(from)} → ${label(node)}`,
     `+${formatDuration(time - publishedAt)}`,
@@ -97,10 +98,6 @@ function hopTable({ publishedAt }: Spread, path: readonly Arrival[], label: Node
     ...rows,
     ["all", "", formatDuration(sumOf(total)), ...cells(total)],
   ]);
-}
-
-function durationCell(duration: number | undefined): string {
-  return duration === undefined ? "" : formatDuration(duration);
 }
 
 function sumOf(delays: Delays): number {
@@ -153,10 +150,8 @@ function otherCopies({ copies }: Spread, { node, from, time }: Arrival, label: N
 }
 
 function hopCounts(arrivals: readonly Arrival[]): string {
-  const counts = new Map<number, number>();
-  for (const { hops } of arrivals) counts.set(hops, (counts.get(hops) ?? 0) + 1);
-  const words = [...counts].sort(([a], [b]) => a - b).map(([hops, count]) => `${hops}: ${countOf(count, "node")}`);
-  return words.join(", ");
+  const byHops = [...Map.groupBy(arrivals, ({ hops }) => hops)].sort(([a], [b]) => a - b);
+  return byHops.map(([hops, { length }]) => `${hops}: ${countOf(length, "node")}`).join(", ");
 }
 
 /** Sums the delays along the paths to all nodes. */

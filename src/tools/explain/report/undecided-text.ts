@@ -6,8 +6,7 @@ import { faultLines, sentenceOf } from "../../../report/run/faults/fault-lines.t
 import { formatTypical } from "../../../report/run/key-metrics.ts";
 import type { Report } from "../../../report/run/report.ts";
 import { wrap } from "../../../report/text-layout.ts";
-import type { MetricName } from "../../../scenario/metrics/catalog.ts";
-import { isOf, traitsOf } from "../../../scenario/metrics/catalog.ts";
+import { isOf, type MetricName, traitsOf } from "../../../scenario/metrics/catalog.ts";
 import { hasOverlay } from "../../../scenario/protocol/settings.ts";
 
 /**
