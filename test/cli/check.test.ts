@@ -66,9 +66,7 @@ describe("check", () => {
   }, async () => {
     const table = "reports/baselines/table.txt";
     const head = "scenario seed settings fingerprint events bytes.total settled.time\n";
-    const folder = folderWith({ "tiny.yaml": tiny });
-    mkdirSync(join(folder, "reports/baselines"), { recursive: true });
-    writeFileSync(join(folder, table), `${head}tiny\n`);
+    const folder = folderWith({ "tiny.yaml": tiny, [table]: `${head}tiny\n` });
     const missing = await gossipsim(folder, ["check", "tiny.yaml"]);
     expect(missing).toMatchObject({ code: 2 });
     expect(missing.err).toContain(`${table}: no baseline of tiny.yaml; record it with: npx gossipsim check`);
@@ -95,11 +93,11 @@ describe("check", () => {
   });
 
   test("without arguments, checks all scenarios under scenarios/ and its subfolders", { tags: "slow" }, async () => {
-    const folder = folderWith();
-    mkdirSync(join(folder, "scenarios/deeper"), { recursive: true });
-    writeFileSync(join(folder, "scenarios/b.yaml"), named("b"));
-    writeFileSync(join(folder, "scenarios/deeper/a.yml"), named("a"));
-    writeFileSync(join(folder, "scenarios/deeper/rtt.csv"), "");
+    const folder = folderWith({
+      "scenarios/b.yaml": named("b"),
+      "scenarios/deeper/a.yml": named("a"),
+      "scenarios/deeper/rtt.csv": "",
+    });
     await gossipsim(folder, ["check", "--update"]);
     const { code, out } = await gossipsim(folder, ["check"]);
     expect(code).toBe(0);
@@ -107,9 +105,7 @@ describe("check", () => {
   });
 
   test("warns about a baseline without a scenario", { tags: "slow" }, async () => {
-    const folder = folderWith();
-    mkdirSync(join(folder, "scenarios"));
-    for (const name of ["a", "b"]) writeFileSync(join(folder, `scenarios/${name}.yaml`), named(name));
+    const folder = folderWith({ "scenarios/a.yaml": named("a"), "scenarios/b.yaml": named("b") });
     await gossipsim(folder, ["check", "--update"]);
     rmSync(join(folder, "scenarios/b.yaml"));
     const { code, err } = await gossipsim(folder, ["check"]);
@@ -120,10 +116,7 @@ describe("check", () => {
 
   test("reports equal results in the order of the files, whichever finishes first", async () => {
     const folder = folderWith({ "a.yaml": named("a"), "b.yaml": named("b") });
-    let secondDone = (): void => {};
-    const second = new Promise<void>((resolve) => {
-      secondDone = resolve;
-    });
+    const { promise: second, resolve: secondDone } = Promise.withResolvers<void>();
     const createSimulator = simulatorWith({
       simulate: async (job, onProgress) => {
         if (job.scenario.name === "a") await second;

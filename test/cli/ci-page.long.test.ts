@@ -1,11 +1,11 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { XMLValidator } from "fast-xml-parser";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { schemaErrors } from "../report/check-schema.ts";
 import { bash, project, regressed } from "./ci-project.ts";
-import { folderWith, gossipsim, read, repository, tiny } from "./support.ts";
+import { folderWith, gossipsim, put, read, repository, tiny } from "./support.ts";
 
 const page = readFileSync(join(repository, "docs/ci.md"), "utf8");
 
@@ -114,8 +114,7 @@ test("every command mentioned in a sentence exists", async () => {
   expect(named.length).toBeGreaterThan(1);
   for (const words of named) {
     const folder = project(tiny);
-    mkdirSync(join(folder, "nightly"));
-    writeFileSync(join(folder, "nightly/large.yaml"), tiny);
+    put(folder, { "nightly/large.yaml": tiny });
     await gossipsim(folder, ["check", "nightly", "--update"]);
     expect(await gossipsim(folder, words)).toMatchObject({ code: 0 });
   }

@@ -1,26 +1,26 @@
 import { spawnSync } from "node:child_process";
-import { chmodSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { folderWith, gossipsim, repository, tiny } from "./support.ts";
+import { folderWith, gossipsim, put, repository, tiny } from "./support.ts";
 
 /** A repository that has gossipsim installed. `npm` and `gh` only note how they were called, in `node_modules/called`. */
 export function project(scenario: string | null = null): string {
   const folder = folderWith({ "package.json": "{}", "package-lock.json": "{}" });
+  const noting = (command: string) => `echo "${command} $*" >> node_modules/called`;
+  installIn(folder, { npm: noting("npm"), gh: noting("gh") });
+  if (scenario !== null) put(folder, { "scenarios/tiny.yaml": scenario });
+  return folder;
+}
+
+/** Puts gossipsim, npx and these shell scripts into `node_modules/.bin`. */
+export function installIn(folder: string, commands: Readonly<Record<string, string>>): void {
   const bin = join(folder, "node_modules/.bin");
   mkdirSync(bin, { recursive: true });
   symlinkSync(join(repository, "dist/bundle/gossipsim.js"), join(bin, "gossipsim"));
-  for (const command of ["npm", "gh"]) {
-    writeFileSync(join(bin, command), `#!/bin/sh\necho "${command} $*" >> node_modules/called\n`);
-    chmodSync(join(bin, command), 0o755);
-  }
-  // The real npx takes longer to start than the check does.
-  writeFileSync(join(bin, "npx"), '#!/bin/sh\nexec "$@"\n');
-  chmodSync(join(bin, "npx"), 0o755);
-  if (scenario === null) return folder;
-  mkdirSync(join(folder, "scenarios"));
-  writeFileSync(join(folder, "scenarios/tiny.yaml"), scenario);
-  return folder;
+  // The real npx takes longer to start than the command does.
+  for (const [name, script] of Object.entries({ npx: 'exec "$@"', ...commands }))
+    writeFileSync(join(bin, name), `#!/bin/bash\n${script}\n`, { mode: 0o755 });
 }
 
 export function bash(folder: string, script: string, env: Readonly<Record<string, string>> = {}) {

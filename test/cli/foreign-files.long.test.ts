@@ -1,7 +1,7 @@
-import { mkdirSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { folderWith, gossipsim, tiny } from "./support.ts";
+import { folderWith, gossipsim, put, tiny } from "./support.ts";
 
 /** Files that no scenario should name; a pull request could, to read them in the log of its check. All are made up. */
 const foreignFiles: Readonly<Record<string, string>> = {
@@ -104,9 +104,8 @@ test.each([
   "check tiny.yaml --baselines baselines",
 ])("nor do those of %s", async (command) => {
   const folder = folderWith({ ...foreignFiles, "tiny.yaml": tiny, "study.yaml": `${tiny}sweep: { nodes: [2, 3] }` });
-  mkdirSync(join(folder, "baselines"));
   for (const [name, text] of Object.entries(foreignFiles)) {
-    writeFileSync(join(folder, "baselines/tiny.yaml"), text);
+    put(folder, { "baselines/tiny.yaml": text });
     const { code, out, err } = await gossipsim(folder, command.replace("FILE", name).split(" "));
     expect(code, name).toBe(2);
     expect(out + err, name).not.toMatch(/hunter2/i);

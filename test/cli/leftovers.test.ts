@@ -1,11 +1,11 @@
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, utimesSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, utimesSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { withLock } from "../../src/runner/files/lock.ts";
-import { folderWith, gossipsim, tiny } from "./support.ts";
+import { folderWith, gossipsim, put, tiny } from "./support.ts";
 
 const host = createHash("sha256").update(hostname()).digest("hex").slice(0, 8);
 /** The id of a process that has ended. */
@@ -74,8 +74,7 @@ describe("a lock", () => {
 
   test("keeps a second sweep from repeating the same runs", { tags: "slow" }, async () => {
     const folder = folderWith({ "tiny.yaml": `${tiny}sweep: { cluster.nodes: [2, 3] }\n` });
-    mkdirSync(join(folder, "reports"));
-    writeFileSync(join(folder, "reports/tiny-sweep.journal.lock"), "process 1 on elsewhere\n");
+    put(folder, { "reports/tiny-sweep.journal.lock": "process 1 on elsewhere\n" });
     const { code, out, err } = await gossipsim(folder, ["sweep", "tiny.yaml", "--no-charts", "--quiet"]);
     expect({ code, out }).toEqual({ code: 2, out: "" });
     expect(err).toBe(

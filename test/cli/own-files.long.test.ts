@@ -1,10 +1,10 @@
 import { once } from "node:events";
-import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { BaselineFolder } from "../../src/runner/files/baseline-folder.ts";
-import { folderWith, gossipsim, repository } from "./support.ts";
+import { folderWith, gossipsim, put, repository } from "./support.ts";
 
 const plain = `version: 2
 cluster: { nodes: 3, overlay: line }
@@ -19,13 +19,6 @@ const scenarios = {
 };
 
 const run = (folder: string, command: string) => gossipsim(folder, command.split(" "));
-
-function put(folder: string, files: Readonly<Record<string, string | Uint8Array>>): void {
-  for (const [name, content] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), content);
-  }
-}
 
 function expectIntact(folder: string, files: Readonly<Record<string, string | Uint8Array>>): void {
   for (const [name, content] of Object.entries(files))

@@ -5,7 +5,7 @@ import { UserError } from "../../src/kernel/user-error.ts";
 import type { Report } from "../../src/report/run/report.ts";
 import { Interrupt } from "../../src/runner/terminal/exit-code.ts";
 import type { Simulator } from "../../src/runner/threads/simulator.ts";
-import { failingWith, folderWith, gossipsim, inline, named, simulatorWith, tiny } from "./support.ts";
+import { failingWith, folderWith, gossipsim, inline, named, put, simulatorWith, tiny } from "./support.ts";
 
 /** What a report consists of, in the order of names, where no charts are drawn. */
 const filesWithoutCharts = ["recording.bin", "report.html", "report.json", "series.csv", "summary.md"];
@@ -163,8 +163,7 @@ describe("the report folder", () => {
     const target = join(folder, "reports", "tiny");
     const createSimulator = simulatorWith({
       simulate: (job, onProgress) => {
-        mkdirSync(target, { recursive: true });
-        writeFileSync(join(target, "thesis.tex"), "mine");
+        put(target, { "thesis.tex": "mine" });
         return inline.simulate(job, onProgress);
       },
     });
@@ -312,10 +311,7 @@ describe("the progress line", () => {
     const day = 86_400e9;
     let now = 0;
     const shown: ((time: number, membership: number) => void)[] = [];
-    let bothBegun = (): void => {};
-    const both = new Promise<void>((resolve) => {
-      bothBegun = resolve;
-    });
+    const { promise: both, resolve: bothBegun } = Promise.withResolvers<void>();
     const createSimulator = simulatorWith({
       simulate: async (job, onProgress) => {
         const number = shown.push(onProgress);

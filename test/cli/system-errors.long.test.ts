@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -118,8 +118,7 @@ describe.skipIf(process.platform !== "linux")("what is not a regular file is ref
       "reports/tiny: cannot read recording.bin: not a regular file (pipe)",
     ],
   ])("%s", (command, message) => {
-    const folder = folderWith({ "tiny.yaml": tiny });
-    writeFileSync(join(folder, "base.yaml"), "extends: pipe.yaml\n");
+    const folder = folderWith({ "tiny.yaml": tiny, "base.yaml": "extends: pipe.yaml\n" });
     expect(shell(folder, `${files}; ${command}`)).toEqual({ code: 2, out: "", err: `gossipsim: ${message}\n` });
   });
 });

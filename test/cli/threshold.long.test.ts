@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import {
   type App,
@@ -12,7 +12,7 @@ import {
   simulateAll,
 } from "../../src/index.ts";
 import { isRelease } from "../tier.ts";
-import { folderWith, gossipsim } from "./support.ts";
+import { folderWith, gossipsim, put } from "./support.ts";
 
 const scenario = `name: app
 duration: 5 s
@@ -35,10 +35,7 @@ function project(text = gated, app = appWith()) {
     folder,
     cli: (command: string) => gossipsim(folder, [...command.split(" "), "--allow-code", "--no-html"]),
     read: (file: string) => readFileSync(join(folder, file), "utf8"),
-    write(file: string, content: string) {
-      mkdirSync(dirname(join(folder, file)), { recursive: true });
-      writeFileSync(join(folder, file), content);
-    },
+    write: (file: string, content: string) => put(folder, { [file]: content }),
   };
 }
 

@@ -1,14 +1,4 @@
-import {
-  closeSync,
-  cpSync,
-  mkdtempSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { closeSync, cpSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
@@ -16,7 +6,7 @@ import { writeWhole } from "../../src/runner/terminal/write-whole.ts";
 import { isRelease } from "../tier.ts";
 import { descriptorOf, infosOfNode, statusJson } from "../tools/import/cockroach/cluster-of.ts";
 import { type WriteFailure, withFailingWrite } from "./failing-writes.ts";
-import { folderWith, gossipsim, tiny } from "./support.ts";
+import { folderWith, gossipsim, put, tiny } from "./support.ts";
 
 /** Each command that writes, with everything that it can write. */
 const commands: readonly (readonly string[])[] = [
@@ -55,12 +45,12 @@ beforeAll(async () => {
     "study.yaml": `${tiny.replace("name: tiny", "name: study")}sweep: { cluster.nodes: [2, 3] }\n`,
     "gossip.json": statusJson([...infosOfNode(descriptorOf(1)), ...infosOfNode(descriptorOf(2))]),
   };
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(project, name), text);
+  put(project, files);
   // Earlier results, which must stay whole.
   await gossipsim(project, ["run", "tiny.yaml", "--seed", "7", "--no-charts"]);
-  writeFileSync(join(project, "tiny.yaml"), tiny.replace("1 ms", "2 ms"));
+  put(project, { "tiny.yaml": tiny.replace("1 ms", "2 ms") });
   await gossipsim(project, ["check", "tiny.yaml", "--update", "--no-html"]);
-  writeFileSync(join(project, "tiny.yaml"), tiny);
+  put(project, { "tiny.yaml": tiny });
   await gossipsim(project, ["sweep", "study.yaml", "--no-charts", "--no-html", "--out", "parts"]);
   cpSync(join(project, "parts/study-sweep.journal"), join(project, "part.journal"));
   return () => rmSync(project, { recursive: true, force: true });

@@ -23,11 +23,7 @@ describe.each([
   { name: "edges.graphml", text: graphml, fields: overlay, place: "2:53" },
 ])("$name", ({ name, text, fields, place }) => {
   const scenario = `version: 2\n${fields(name)}\n`;
-  function saved(bytes: Buffer): string {
-    const folder = folderWith({ "s.yaml": scenario });
-    writeFileSync(join(folder, name), bytes);
-    return join(folder, "s.yaml");
-  }
+  const saved = (bytes: Buffer) => join(folderWith({ "s.yaml": scenario, [name]: bytes }), "s.yaml");
   const marked = (encoding: BufferEncoding) => Buffer.from(`\uFEFF${text}`, encoding);
 
   test("is the same with a byte order mark, in UTF-8 and UTF-16", () => {

@@ -1,5 +1,4 @@
-import { mkdirSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { folderWith, repository } from "../../cli/support.ts";
 import { run } from "../../package/support.ts";
@@ -19,11 +18,7 @@ const noisy = {
 };
 
 function check(protocol: string, files: Record<string, string>, env: Record<string, string> = {}) {
-  const folder = folderWith({ "s.yaml": scenario(protocol) });
-  for (const [name, text] of Object.entries({ ...noisy, ...files })) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), text);
-  }
+  const folder = folderWith({ "s.yaml": scenario(protocol), ...noisy, ...files });
   const args = "check s.yaml --allow-code --no-baselines --no-html --reporter json".split(" ");
   return run(folder, "node", [join(repository, "dist/bundle/gossipsim.js"), ...args], {
     GOSSIPSIM_CACHE: "off",

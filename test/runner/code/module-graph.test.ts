@@ -1,15 +1,12 @@
-import { mkdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect, test } from "vitest";
 import { ModuleGraph } from "../../../src/runner/code/module-graph.ts";
 import { folderWith } from "../../cli/support.ts";
 
 function evaluate(path: string, text: string) {
-  const folder = folderWith();
-  const root = join(folder, "node_modules/modern");
-  mkdirSync(root, { recursive: true });
-  writeFileSync(join(root, "package.json"), JSON.stringify({ type: "module", exports: { import: "./index.js" } }));
-  writeFileSync(join(root, "index.js"), "export const named = 1; export default 2;");
+  const folder = folderWith({
+    "node_modules/modern/package.json": JSON.stringify({ type: "module", exports: { import: "./index.js" } }),
+    "node_modules/modern/index.js": "export const named = 1; export default 2;",
+  });
   return new ModuleGraph({ folder, files: [{ path, text }] }, { substitutes: new Map() }).evaluate({});
 }
 

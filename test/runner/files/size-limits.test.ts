@@ -1,5 +1,5 @@
-import { mkdirSync, truncateSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { truncateSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { folderWith, gossipsim, tiny } from "../../cli/support.ts";
 
@@ -17,12 +17,9 @@ test.each([
   ["the gossip state of a node", "big", 128, "", ["import", "big"]],
   ["the events of another machine", "big", 4, tiny, ["verify", "x.yaml", "--against", "big"]],
 ])("%s that is larger than its limit is refused before it is read", async (_, file, limit, text, command) => {
-  const folder = folderWith({ "x.yaml": text });
-  const path = join(folder, file);
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, "");
+  const folder = folderWith({ "x.yaml": text, [file]: "" });
   // It takes no space on the disk.
-  truncateSync(path, limit * 1024 * 1024 + 1);
+  truncateSync(join(folder, file), limit * 1024 * 1024 + 1);
   const { code, err } = await gossipsim(folder, command);
   expect({ code, err }).toEqual({
     code: 2,

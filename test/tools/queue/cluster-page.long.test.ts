@@ -1,9 +1,10 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { chmodSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { installIn } from "../../cli/ci-project.ts";
 import { folderWith, repository, tiny } from "../../cli/support.ts";
 import { isRelease } from "../../tier.ts";
 import { isWanted, Server } from "./support.ts";
@@ -32,14 +33,7 @@ const study = `${tiny.replace("name: tiny", "name: study")}seeds: 3\nsweep: { cl
 /** A repository with gossipsim and a study in it. */
 function project(commands: Readonly<Record<string, string>> = {}): string {
   const folder = folderWith({ "study.yaml": study });
-  const bin = join(folder, "node_modules/.bin");
-  mkdirSync(bin, { recursive: true });
-  symlinkSync(join(repository, "dist/bundle/gossipsim.js"), join(bin, "gossipsim"));
-  // The real one would take longer to start than a part takes.
-  for (const [name, script] of Object.entries({ npx: 'exec "$@"', npm: "true", ...commands })) {
-    writeFileSync(join(bin, name), `#!/bin/bash\n${script}\n`);
-    chmodSync(join(bin, name), 0o755);
-  }
+  installIn(folder, { npm: "true", ...commands });
   return folder;
 }
 
