@@ -19,7 +19,7 @@ const scenario = (...set: string[]) => parseScenario(line, { set });
 /** Runs commands in one folder, with one cache. */
 function commands(more = "") {
   const folder = folderWith({ "line.yaml": line + more });
-  return (args: string) => gossipsim(folder, args.split(" "), { env: { GOSSIPSIM_CACHE: join(folder, "cache") } });
+  return (args: string) => gossipsim(folder, args, { env: { GOSSIPSIM_CACHE: join(folder, "cache") } });
 }
 
 test.each([

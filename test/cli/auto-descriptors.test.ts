@@ -49,10 +49,8 @@ test("an update among the descriptors of a long ring needs them where links are 
 
 test("all sides of a comparison get descriptors if one needs them", async () => {
   const vary = ["--vary", "cluster.overlay=ring,self-organizing"];
-  const [auto, full] = [
-    await run("compare", ...vary),
-    await run("compare", ...vary, "--set", "cluster.descriptors=true"),
-  ];
+  const auto = await run("compare", ...vary);
+  const full = await run("compare", ...vary, "--set", "cluster.descriptors=true");
   expect(auto.out.split("report")[0]).toBe(full.out.split("report")[0]);
   expect((await run("compare", ...vary, "--verbose")).out).toMatch(/start-up +\d.* \d/);
   expect((await run("compare", "--vary", "cluster.overlay=ring,star", "--verbose")).out).toMatch(
@@ -97,11 +95,7 @@ test("the hub of a large star takes a node back each time that it restarts", () 
 test("an invented fault does not bring descriptors back, which would break a limit on bytes", () => {
   const read = () => "";
   const space = new Space(readLayers({ file: "a.yaml", text, read }), { read, inventsFaults: true });
-  expect([0.1, 0.5, 0.9].map((share) => space.variantAt([share]).scenario.cluster.descriptors)).toEqual([
-    false,
-    false,
-    false,
-  ]);
+  for (const share of [0.1, 0.5, 0.9]) expect(space.variantAt([share]).scenario.cluster.descriptors).toBe(false);
 });
 
 test("--verbose says that descriptors are left out, and on which sides", async () => {
@@ -126,15 +120,8 @@ test("start-up bytes have no row if a side leaves out its descriptors, since tho
 });
 
 test("a star whose hub dies after the last update is not the cheaper one", async () => {
-  const { out } = await run(
-    "compare",
-    "--seeds",
-    "3",
-    "--set-both",
-    "cluster.overlay=star",
-    "--set",
-    "faults=[{ at: 5 s, crash: 1 }]",
-  );
+  const crash = "faults=[{ at: 5 s, crash: 1 }]";
+  const { out } = await run("compare", "--seeds", "3", "--set-both", "cluster.overlay=star", "--set", crash);
   expect(out).toMatch(
     /ends connected +100 % +0 %.*no ratios for a side that .*stayed split.*cause +With .*crash of node 1/s,
   );

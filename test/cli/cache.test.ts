@@ -25,15 +25,9 @@ describe("a finished run", () => {
 
   test("is judged by today's limit", async () => {
     const folder = folderWith({ "a.yaml": small });
+    const limit = (max: string) => `expect={ dissemination.t99.max: { from: 2 s, max: ${max} } }`;
     const check = (max: string) =>
-      cached(folder, [
-        "check",
-        "a.yaml",
-        "--no-baselines",
-        "--no-html",
-        "--set",
-        `expect={ dissemination.t99.max: { from: 2 s, max: ${max} } }`,
-      ]);
+      cached(folder, ["check", "a.yaml", "--no-baselines", "--no-html", "--set", limit(max)]);
     expect(await check("1 s")).toMatchObject({ code: 0, simulated: [1] });
     expect(await check("1 ms")).toMatchObject({ code: 1, simulated: [] });
   });

@@ -23,14 +23,9 @@ describe("help", () => {
 
   test("shell completion suggests commands and their options", async () => {
     const { out } = await gossipsim("/", ["completion"]);
+    const script = `${out}\nCOMP_WORDS=(gossipsim "$@"); COMP_CWORD=$#; _gossipsim; echo "\${COMPREPLY[@]}"`;
     const complete = (...words: string[]) =>
-      spawnSync(
-        "bash",
-        ["-c", `${out}\nCOMP_WORDS=(gossipsim "$@"); COMP_CWORD=$#; _gossipsim; echo "\${COMPREPLY[@]}"`, "", ...words],
-        {
-          encoding: "utf8",
-        },
-      ).stdout;
+      spawnSync("bash", ["-c", script, "", ...words], { encoding: "utf8" }).stdout;
     expect(complete("s")).toBe("sweep schema\n");
     expect(complete("run", "--se")).toBe("--seed --seeds --set\n");
   });

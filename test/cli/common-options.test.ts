@@ -8,7 +8,7 @@ import { folderWith, gossipsim, tiny } from "./support.ts";
 
 const small = "--set cluster.nodes=3 --set duration=6s";
 const run = (command: string, folder = folderWith(), io = {}) =>
-  gossipsim(folder, command.split(" "), { textWidth: () => 1000, ...io });
+  gossipsim(folder, command, { textWidth: () => 1000, ...io });
 
 test.each([
   ["run --nodes 50", "--set cluster.nodes=50"],
@@ -106,10 +106,7 @@ describe("remarks", () => {
     ]);
     const measured = simulate(star(100));
     expect(metricOf(measured, "bytes.stamps")! / metricOf(measured, "bytes.messages")! / 1024).toBeCloseTo(1.37, 1);
-    expect(
-      [star(20), star(100, { preset: "cockroach-2.1" }), star(100, { preset: "cockroach-25.4" })].flatMap(
-        remarksBeforeRun,
-      ),
-    ).toEqual([]);
+    const others = [star(20), star(100, { preset: "cockroach-2.1" }), star(100, { preset: "cockroach-25.4" })];
+    expect(others.flatMap(remarksBeforeRun)).toEqual([]);
   });
 });

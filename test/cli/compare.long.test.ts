@@ -45,16 +45,7 @@ describe("compare", () => {
 
   test("compares one scenario with and without a setting, over several seeds", async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
-    const args = [
-      "compare",
-      "tiny.yaml",
-      "--set",
-      "network.sites.latency=2ms",
-      "--seeds",
-      "5",
-      "--no-charts",
-      "--verbose",
-    ];
+    const args = "compare tiny.yaml --set network.sites.latency=2ms --seeds 5 --no-charts --verbose";
     const { code, out } = await gossipsim(folder, args);
     expect(code).toBe(0);
     expect(out).toMatch(
@@ -76,14 +67,7 @@ describe("compare", () => {
     const folder = folderWith({ "tiny.yaml": tiny });
     await gossipsim(folder, ["run", "tiny.yaml", "--out", "a", "--no-charts"]);
     await gossipsim(folder, ["run", "tiny.yaml", "--out", "b", "--no-charts", "--set", "cluster.nodes=3"]);
-    const { code, out } = await gossipsim(folder, [
-      "compare",
-      "a/tiny",
-      "b/tiny/report.json",
-      "--out",
-      "c",
-      "--verbose",
-    ]);
+    const { code, out } = await gossipsim(folder, "compare a/tiny b/tiny/report.json --out c --verbose");
     expect(code).toBe(0);
     expect(out).toMatch(/\n +a\/tiny +b\/tiny\/report\.json\n[\s\S]* {2}cluster\.nodes: 2 → 3\n/);
     expect(out).toMatch(/first difference: seed 1: /);
@@ -122,9 +106,7 @@ describe("compare", () => {
   test("a failed run is reported with the command that reproduces it", async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
     const createSimulator = failingWith(new Error("it broke"), (job) => job.scenario.cluster.nodes.length === 3);
-    const { code, out, err } = await gossipsim(folder, ["compare", "tiny.yaml", "--set", "cluster.nodes=3"], {
-      createSimulator,
-    });
+    const { code, out, err } = await gossipsim(folder, "compare tiny.yaml --set cluster.nodes=3", { createSimulator });
     expect({ code, out }).toEqual({ code: 3, out: "" });
     expect(err).toContain("\n  npx gossipsim run tiny.yaml --seed 1 --set cluster.nodes=3\n");
     expect(existsSync(join(folder, "reports"))).toBe(false);

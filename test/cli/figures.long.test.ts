@@ -77,10 +77,7 @@ sweep: { cluster.nodes: [2, 3] }
     `import { appendFileSync } from "node:fs";
 export default (node) => { if (node.id === 1) appendFileSync(${JSON.stringify(join(folder, "runs"))}, "x"); };`,
   );
-  expect(await gossipsim(folder, ["sweep", "s.yaml", "--allow-code", "--no-charts", "-q"])).toMatchObject({
-    code: 0,
-    err: "",
-  });
+  expect(await gossipsim(folder, "sweep s.yaml --allow-code --no-charts -q")).toMatchObject({ code: 0, err: "" });
   const out = join(folder, "reports/s-sweep");
   const [page, point] = [read(out, "report.html"), read(out, "point-2.html")];
   const view = (...options: string[]) => gossipsim(folder, ["view", out, ...options]);
@@ -114,23 +111,16 @@ charts: { width: 400, figures: { components: { y: { title: mine } }, detection: 
 `,
   });
   expect(await gossipsim(folder, ["compare", "b.yaml", "-q", "--no-html", ...options])).toMatchObject({ code: 0 });
-  const out = join(
-    folder,
-    "reports",
-    readdirSync(join(folder, "reports")).find((name) => name.startsWith("b-")),
-  );
+  const written = readdirSync(join(folder, "reports")).find((name) => name.startsWith("b-"));
+  const out = join(folder, "reports", written);
   const curvesOf = (name: string) =>
     JSON.parse(read(out, "figures.json")).pictures.find(({ file }) => file === name).panels[0].curves;
   return { folder, out, curvesOf };
 }
 
 test("detection says what it counts and ends with the run, and components add up to the wire bytes", async () => {
-  const { out, curvesOf } = await compared(
-    "--vary",
-    "protocol.preset=cockroach-25.4,memberlist-lan",
-    "--set",
-    "charts.labels.memberlist-lan=SWIM",
-  );
+  const vary = ["--vary", "protocol.preset=cockroach-25.4,memberlist-lan"];
+  const { out, curvesOf } = await compared(...vary, "--set", "charts.labels.memberlist-lan=SWIM");
   expect(rowsOf(out, "detection.csv").map(({ series }) => series)).toEqual([
     "cockroach-25.4 (disconnected)",
     "SWIM (declared dead)",

@@ -12,21 +12,16 @@ test("run and compare work without a file, state their defaults, and write comma
   const [, command] = /npx gossipsim (run .*)/.exec(readFileSync(join(folder, "reports/default/summary.md"), "utf8"))!;
   expect((await gossipsim(folder, [...command.split(" "), ...plain])).out).toBe(first.out);
 
-  const printed = async (sets: string[]) =>
-    (await gossipsim(folder, ["validate", "--print", ...sets.flatMap((set) => ["--set", set])])).out.replaceAll(
-      " ",
-      "",
-    );
+  const printed = async (sets: string[]) => {
+    const { out } = await gossipsim(folder, ["validate", "--print", ...sets.flatMap((set) => ["--set", set])]);
+    return out.replaceAll(" ", "");
+  };
   expect(await printed(first.err.match(/[\w.]+=\w+/g)!)).toBe(await printed([]));
 
-  const compared = await gossipsim(folder, [
-    "compare",
-    "--vary",
-    "cluster.overlay=ring,star,line",
-    "--set",
-    "cluster.nodes=5",
-    "--json",
-  ]);
+  const compared = await gossipsim(
+    folder,
+    "compare --vary cluster.overlay=ring,star,line --set cluster.nodes=5 --json",
+  );
   expect(JSON.parse(compared.out).sides).toHaveLength(3);
 });
 

@@ -18,8 +18,6 @@ const scenarios = {
   "best.yaml": `${plain}seeds: 2\ntune: { minimize: bytes.wire, protocol.batchDelay: [0 ms, 10 ms] }\n`,
 };
 
-const run = (folder: string, command: string) => gossipsim(folder, command.split(" "));
-
 function expectIntact(folder: string, files: Readonly<Record<string, string | Uint8Array>>): void {
   for (const [name, content] of Object.entries(files))
     expect(readFileSync(join(folder, name)).equals(Buffer.from(content)), name).toBe(true);
@@ -34,7 +32,7 @@ describe("a report's folder", () => {
   ])("keeps the user's files when %s replaces its own", async (command, extras, name) => {
     const [folder, fresh] = [folderWith(scenarios), folderWith(scenarios)];
     const report = join(folder, name);
-    expect((await run(folder, `${command} --out . ${extras}`)).err).not.toContain("cannot");
+    expect((await gossipsim(folder, `${command} --out . ${extras}`)).err).not.toContain("cannot");
     const chart = readdirSync(report).find((file) => file.endsWith(".png"))!;
     const copyOf = (file: string) => readFileSync(join(report, file));
     const mine = {
@@ -50,7 +48,7 @@ describe("a report's folder", () => {
     };
     put(report, mine);
     const bare = `${command} --out . --no-charts --no-html`;
-    expect([(await run(folder, bare)).code, (await run(fresh, bare)).code]).toEqual([0, 0]);
+    expect([(await gossipsim(folder, bare)).code, (await gossipsim(fresh, bare)).code]).toEqual([0, 0]);
     expectIntact(report, mine);
     const expected = [...readdirSync(join(fresh, name)), ...Object.keys(mine).map((file) => file.split("/")[0])];
     expect(readdirSync(report).sort()).toEqual(expected.sort());
@@ -61,13 +59,13 @@ describe("a report's folder", () => {
     "is left as it is if the user's %s is in the way",
     async (name) => {
       const folder = folderWith(scenarios);
-      await run(folder, "run a.yaml");
+      await gossipsim(folder, "run a.yaml");
       const files = {
         [`reports/a/${name}`]: "mine",
         "reports/a/report.json": readFileSync(join(folder, "reports/a/report.json")),
       };
       put(folder, files);
-      const { code, err } = await run(folder, "run a.yaml --seed 2");
+      const { code, err } = await gossipsim(folder, "run a.yaml --seed 2");
       expect(code).toBe(2);
       expect(err).toContain(`cannot replace reports/a/${name}: gossipsim did not write it; move it away`);
       expectIntact(folder, files);
@@ -77,10 +75,10 @@ describe("a report's folder", () => {
 
   test("of an exploration is replaced by the next", async () => {
     const folder = folderWith({ "a.yaml": `${plain}expect: { bytes.wire: { max: 1 B } }\n` });
-    await run(folder, "explore a.yaml --runs 4");
+    await gossipsim(folder, "explore a.yaml --runs 4");
     expect(readdirSync(join(folder, "reports/a-explore"))).toContain("worst.yaml");
     put(folder, { "a.yaml": plain });
-    await run(folder, "explore a.yaml --runs 4 --no-charts");
+    await gossipsim(folder, "explore a.yaml --runs 4 --no-charts");
     expect(readdirSync(join(folder, "reports/a-explore"))).toEqual(["exploration.json", "worst.yaml"]);
     expect(readFileSync(join(folder, "reports/a-explore/worst.yaml"), "utf8")).not.toContain("bytes.wire");
   });
@@ -90,18 +88,18 @@ describe("a report's folder", () => {
     const folder = folderWith(scenarios);
     for (const name of readdirSync(join(samples, release)).filter((name) => /^(?:report|recording)\./.test(name)))
       cpSync(join(samples, release, name), join(folder, "reports/a", name));
-    expect((await run(folder, "run a.yaml --no-charts --no-html")).code).toBe(0);
+    expect((await gossipsim(folder, "run a.yaml --no-charts --no-html")).code).toBe(0);
     expect(readdirSync(join(folder, "reports/a"))).toEqual(["report.json", "series.csv", "summary.md"]);
   });
 
   test("keeps the user's pictures and pages from view", async () => {
     const folder = folderWith(scenarios);
-    await run(folder, "run a.yaml");
+    await gossipsim(folder, "run a.yaml");
     const mine = { "reports/a/hops.svg": "<svg/>", "report.html": "mine" };
     put(folder, { ...mine, "copy.json": readFileSync(join(folder, "reports/a/report.json")) });
     const commands = ["view reports/a --format png", "view reports/a --format svg", "view copy.json"];
     const codes = [];
-    for (const command of commands) codes.push((await run(folder, command)).code);
+    for (const command of commands) codes.push((await gossipsim(folder, command)).code);
     expect(codes).toEqual([0, 2, 2]);
     expectIntact(folder, mine);
   });
@@ -122,7 +120,7 @@ test.each([
 ])("%s leaves the user's %s alone", async (command, file, expected) => {
   const folder = folderWith(scenarios);
   put(folder, { [file]: plain });
-  const { code, err } = await run(folder, command);
+  const { code, err } = await gossipsim(folder, command);
   expect(code).toBe(expected);
   if (code === 2) expect(err).toContain(file);
   expectIntact(folder, { [file]: plain });
@@ -134,7 +132,7 @@ test.each(["scenario.yaml", "trace.csv", "summary.txt"])("tap --force leaves the
   await once(server, "listening");
   const folder = folderWith({ [name]: plain });
   const { port } = server.address() as AddressInfo;
-  const { code, err } = await run(folder, `tap 127.0.0.1:${port} --for 1ms --out . --force`);
+  const { code, err } = await gossipsim(folder, `tap 127.0.0.1:${port} --for 1ms --out . --force`);
   expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining(`cannot replace ${name}`) });
   expectIntact(folder, { [name]: plain });
 });
@@ -143,8 +141,8 @@ test.each(["check a.yaml --update --baselines here", "play a.yaml", "init new.ya
   "%s replaces its own files",
   async (command) => {
     const folder = folderWith(scenarios);
-    const first = await run(folder, command);
-    const { code, err } = await run(folder, command);
+    const first = await gossipsim(folder, command);
+    const { code, err } = await gossipsim(folder, command);
     expect({ code, err }).toEqual({ code: 0, err: first.err });
   },
 );
@@ -153,7 +151,7 @@ test.each(["play a.yaml --out mine.html", "check a.yaml --no-baselines --reporte
   "%s replaces the file that it names",
   async (command) => {
     const folder = folderWith({ ...scenarios, "mine.html": "mine" });
-    expect((await run(folder, command)).code).toBe(0);
+    expect((await gossipsim(folder, command)).code).toBe(0);
     expect(readFileSync(join(folder, "mine.html"), "utf8")).toContain("gossipsim</title>");
   },
 );

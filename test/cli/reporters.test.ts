@@ -129,7 +129,7 @@ describe("contents", () => {
 
   test("no baselines recorded, when runs failed", async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
-    const { code, out } = await gossipsim(folder, ["check", "tiny.yaml", "--update", "--reporter", "json"], {
+    const { code, out } = await gossipsim(folder, "check tiny.yaml --update --reporter json", {
       createSimulator: failingFor([1]),
     });
     expect(code).toBe(3);

@@ -59,15 +59,7 @@ describe("the report", () => {
     expect(await seeds("--seed", "0")).toEqual([0]);
     expect(await seeds("--seeds", "2")).toEqual([1, 2]);
     expect(await seeds("--seeds", "7,1")).toEqual([7, 1]);
-    const { out } = await gossipsim(folder, [
-      "run",
-      "tiny.yaml",
-      "--seed",
-      "1",
-      "--set",
-      "cluster.nodes=3",
-      "--no-charts",
-    ]);
+    const { out } = await gossipsim(folder, "run tiny.yaml --seed 1 --set cluster.nodes=3 --no-charts");
     expect(out).toMatch(/^tiny: 3 nodes/);
   });
 
@@ -266,9 +258,7 @@ describe("a failed run", () => {
   test("writes no report if it is the only one, and leaves an earlier report in place", { tags: "slow" }, async () => {
     const folder = folderWith({ "a.yaml": named("a") });
     await gossipsim(folder, ["run", "a.yaml", "--no-charts"]);
-    const { code, out } = await gossipsim(folder, ["run", "a.yaml", "--seed", "2"], {
-      createSimulator: failing(broken),
-    });
+    const { code, out } = await gossipsim(folder, "run a.yaml --seed 2", { createSimulator: failing(broken) });
     expect({ code, out }).toEqual({ code: 3, out: "" });
     expect(readFileSync(join(folder, "reports/a/report.json"), "utf8")).toContain('"seed": 1,');
   });
@@ -354,12 +344,10 @@ describe("expectations", () => {
     `${tiny}expect: { bytes.total: [{ max: ${max} }, { max: ${max}, to: 1 s }], hops: { max: 9 } }\n`;
 
   test("that are met only appear in the report", { tags: "slow" }, async () => {
-    const { code, out } = await gossipsim(folderWith({ "a.yaml": promising("1 MiB") }), [
-      "run",
-      "a.yaml",
-      "--no-charts",
-      "--verbose",
-    ]);
+    const { code, out } = await gossipsim(
+      folderWith({ "a.yaml": promising("1 MiB") }),
+      "run a.yaml --no-charts --verbose",
+    );
     expect(code).toBe(0);
     expect(out).toMatch(/\n {2}✓ payload: .*, at most 1 MiB expected/);
     expect(out.match(/[✓✗]/g)).toEqual(["✓", "✓", "✓"]);

@@ -62,8 +62,12 @@ export interface Outcome {
   readonly err: string;
 }
 
-/** Runs the program in this process, in `cwd`. */
-export async function gossipsim(cwd: string, args: readonly string[], overrides: Partial<Io> = {}): Promise<Outcome> {
+/** Runs the program in this process, in `cwd`. A command that is one text is split at its spaces. */
+export async function gossipsim(
+  cwd: string,
+  command: string | readonly string[],
+  overrides: Partial<Io> = {},
+): Promise<Outcome> {
   let out = "";
   let err = "";
   const io: Io = {
@@ -84,7 +88,7 @@ export async function gossipsim(cwd: string, args: readonly string[], overrides:
     createSimulator: async () => createInlineSimulator(),
     ...overrides,
   };
-  const code = await main(args, io);
+  const code = await main(typeof command === "string" ? command.split(" ") : command, io);
   return { code, out, err };
 }
 

@@ -33,14 +33,8 @@ workload: [{ key: config, from: 1, size: 1 KiB }]`,
 
 test("a ring is slower than a cluster that has organized itself, in one window", async () => {
   const folder = folderWith(files);
-  const { out } = await gossipsim(folder, [
-    "compare",
-    "new.yaml",
-    "--vary",
-    "cluster.overlay=ring,self-organizing",
-    "--verbose",
-    ...quick,
-  ]);
+  const vary = ["--vary", "cluster.overlay=ring,self-organizing"];
+  const { out } = await gossipsim(folder, ["compare", "new.yaml", ...vary, "--verbose", ...quick]);
   const [, ring, own] = /update time +([\d.]+) ms [\d.]+× +([\d.]+) ms\n/.exec(out);
   expect(ring / own).toBeGreaterThan(2.5);
   expect(ring / own).toBeLessThan(3.7);
@@ -49,17 +43,9 @@ test("a ring is slower than a cluster that has organized itself, in one window",
 
 test("a longer batch delay fails the gate, at the baseline's warm-up and duration", async () => {
   const folder = folderWith(files);
-  const [window] = /measured from .*?;/.exec(
-    (await gossipsim(folder, ["check", "new.yaml", "--update", "--verbose"])).out,
-  );
+  const [window] = /measured from .*?;/.exec((await gossipsim(folder, "check new.yaml --update --verbose")).out);
   for (const delay of ["50ms", "400ms"]) {
-    const { code, out } = await gossipsim(folder, [
-      "check",
-      "new.yaml",
-      "--set",
-      `protocol.batchDelay=${delay}`,
-      "--verbose",
-    ]);
+    const { code, out } = await gossipsim(folder, `check new.yaml --set protocol.batchDelay=${delay} --verbose`);
     expect(code).toBe(1);
     expect(out).toContain(window);
     expect(out).toMatch(/update time.*worse/);

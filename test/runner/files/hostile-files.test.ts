@@ -108,11 +108,8 @@ describe("hostile files", () => {
     const text = readFileSync(join(folder, "reports/tiny/report.json"), "utf8");
     const bad = JSON.parse(text, (key, value) => (key === name ? null : value));
     writeFileSync(join(folder, "bad.json"), JSON.stringify(bad));
-    const { code, err } = await gossipsim(folder, [
-      command,
-      "bad.json",
-      ...(command === "view" ? [] : ["reports/tiny"]),
-    ]);
+    const others = command === "view" ? [] : ["reports/tiny"];
+    const { code, err } = await gossipsim(folder, [command, "bad.json", ...others]);
     expect({ code, err }).toEqual({
       code: 2,
       err: expect.stringContaining(`bad.json: the report is damaged${detail}`),
