@@ -113,8 +113,8 @@ describe("parts of a sweep", () => {
 
   beforeRelease("in Kubernetes", async () => {
     const folder = project({ kubectl: 'echo "$*" >> called' });
-    const container = (name: string) => (parse(file(name)) as Job).spec.template.spec.containers[0]!;
-    const { completions } = (parse(file("kubernetes-shards.yml")) as Job).spec;
+    const container = (name: string) => parse(file(name)).spec.template.spec.containers[0]!;
+    const { completions } = parse(file("kubernetes-shards.yml")).spec;
     const [shell, , script] = container("kubernetes-shards.yml").command;
     await runParts(
       folder,
@@ -132,7 +132,7 @@ describe("parts of a sweep", () => {
 
   test("in GitHub Actions", async () => {
     const folder = project();
-    const { part, report } = (parse(file("github.yml")) as Workflow).jobs;
+    const { part, report } = parse(file("github.yml")).jobs;
     const { part: parts } = part.strategy!.matrix;
     for (const number of parts) {
       for (const { run } of part.steps.filter(({ run }) => run !== undefined)) {
@@ -164,35 +164,23 @@ describe("parts of a sweep", () => {
 describe.skipIf(!isWanted)("a queue", () => {
   const workers: [string, () => string][] = [
     ["by hand", () => blocks("A queue", "sh")[0]!],
-    ["in Docker Compose", () => (parse(file("compose.yml")) as Compose).services.worker.command],
-    [
-      "in Kubernetes",
-      () => (parse(file("kubernetes-workers.yml")) as Job).spec.template.spec.containers[0]!.command.join(" "),
-    ],
+    ["in Docker Compose", () => parse(file("compose.yml")).services.worker.command],
+    ["in Kubernetes", () => parse(file("kubernetes-workers.yml")).spec.template.spec.containers[0]!.command.join(" ")],
     ["in Slurm", () => file("workers.sbatch")],
   ];
   test.each(workers.slice(0, isRelease ? undefined : 1))("with workers %s", async (_, worker) => {
     // As the Compose file starts it.
     const password = "a-password";
-    const { command } = (parse(file("compose.yml")) as Compose).services.queue;
-    const server = await Server.start(
-      command
-        .replace(/\$\{QUEUE_PASSWORD\}/, password)
-        .split(" ")
-        .slice(1),
-    );
+    const { command } = parse(file("compose.yml")).services.queue;
+    const [, ...options] = command.replace(/\$\{QUEUE_PASSWORD\}/, password).split(" ");
+    const server = await Server.start(options);
     const url = server.url.replace("redis://", `redis://:${password}@`);
     const folder = project();
     const env = { GOSSIPSIM_QUEUE: url, QUEUE_HOST: "127.0.0.1", QUEUE_PASSWORD: password, SLURM_CPUS_PER_TASK: "1" };
     const onPort = (script: string) => script.replace(":6379", `:${server.port}`);
     // Ends when there is nothing to do for a while, unlike a real one.
-    const working = bash(
-      folder,
-      `${onPort(worker())
-        .trim()
-        .replace(/ --idle \S+$/, "")} --idle 5s`,
-      env,
-    );
+    const script = onPort(worker()).trim();
+    const working = bash(folder, `${script.replace(/ --idle \S+$/, "")} --idle 5s`, env);
     expect(await bash(folder, onPort(blocks("A queue", "sh")[1]!), env)).toMatchObject({ code: 0 });
     expect(csv(folder)).toBe(whole);
     const { code, err } = await working;
@@ -200,27 +188,3 @@ describe.skipIf(!isWanted)("a queue", () => {
     expect(err).not.toContain(password);
   });
 });
-
-interface Job {
-  readonly spec: {
-    readonly completions?: number;
-    readonly template: { readonly spec: { readonly containers: readonly { readonly command: readonly string[] }[] } };
-  };
-}
-
-interface Workflow {
-  readonly jobs: Readonly<Record<"part" | "report", WorkflowJob>>;
-}
-
-interface WorkflowJob {
-  readonly strategy?: { readonly matrix: { readonly part: readonly number[] } };
-  readonly steps: readonly {
-    readonly uses?: string;
-    readonly run?: string;
-    readonly with?: { readonly path: string };
-  }[];
-}
-
-interface Compose {
-  readonly services: Readonly<Record<"queue" | "worker", { readonly command: string }>>;
-}

@@ -68,14 +68,7 @@ describe("what others write to a queue is used only if it has the right form", (
         const returnvalue = isWithin
           ? signer.sign("result", "run-1", mutated(outcome, change))
           : mutated(whole, change);
-        const job = {
-          id: "run-1",
-          finishedOn: 1,
-          failedReason: undefined,
-          stalledCounter: 0,
-          progress: 0,
-          returnvalue,
-        };
+        const job = { id: "run-1", finishedOn: 1, stalledCounter: 0, progress: 0, returnvalue };
         const state = runStateOf(job as never, signer);
         if (state.kind === "done") expect(Object.keys(state.summary).sort()).toEqual(Object.keys(summary).sort());
         // A worker may send a stack trace of its own: a defect is to be reported as one.

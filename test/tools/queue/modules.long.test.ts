@@ -22,7 +22,7 @@ network: { sites: { latency: 1 ms } }
 workload: [{ key: value, size: 1 B, from: 1 }]`);
     const server = await Server.start();
     const key = "k".repeat(32);
-    const runner = await coordinator(server.url, "study", { key });
+    const runner = await coordinator(server.url, "study", key);
     const refusing = new Worker(["--queue", server.url, "--jobs", "1"], { GOSSIPSIM_QUEUE_KEY: key });
     await expect(runAll(runner, scenario, [1])).rejects.toThrow("code runs only with --allow-code");
     await expect(runAll(runner, own, [1])).rejects.toThrow("code runs only with --allow-code");

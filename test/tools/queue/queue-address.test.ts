@@ -35,13 +35,8 @@ describe("the address of a queue", () => {
     ["me:secret@host", '"***@host"'],
     ["redis://:line\nsecret@host", '"redis://***@host"'],
   ])("is not %j", (text, found) => {
-    const message = /^--queue: expected redis:\/\/host:6379 \(.*\), found (.*)$/;
-    expect(() => parseQueueAddress(text, "--queue")).toThrow(message);
-    try {
-      parseQueueAddress(text, "--queue");
-    } catch (error) {
-      expect(message.exec((error as Error).message)![1]).toBe(found);
-    }
+    const message = `^--queue: expected redis://host:6379 \\(.*\\), found ${RegExp.escape(found)}$`;
+    expect(() => parseQueueAddress(text, "--queue")).toThrow(new RegExp(message));
   });
 
   test("can come from the environment; the option takes precedence", () => {

@@ -3,7 +3,8 @@ import { once } from "node:events";
 import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { afterEach } from "vitest";
+import { Redis } from "ioredis";
+import { afterEach, expect } from "vitest";
 import { engineDigest } from "../../../scripts/sources.mjs";
 import { hour } from "../../../src/kernel/time.ts";
 import type { SweepRunner } from "../../../src/runner/jobs/sweep-runner.ts";
@@ -11,6 +12,7 @@ import { summarizeRun } from "../../../src/runner/output/run-summary.ts";
 import type { RunSummary } from "../../../src/runner/threads/simulator.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
+import { parseQueueAddress } from "../../../src/tools/queue/queue-address.ts";
 import { Signer } from "../../../src/tools/queue/signature.ts";
 import { folderWith, repository, tiny } from "../../cli/support.ts";
 import { freePort } from "../../free-port.ts";
@@ -127,15 +129,11 @@ export interface Coordinator extends SweepRunner {
   readonly warnings: string[];
 }
 
-export async function coordinator(
-  url: string,
-  study = "study",
-  { dist = join(repository, "dist"), key = null }: { dist?: string; key?: string | null } = {},
-): Promise<Coordinator> {
-  const { queueRunner } = (await import(
-    pathToFileURL(join(dist, "tools/queue/queue-runner.js")).href
-  )) as typeof import("../../../src/tools/queue/queue-runner.ts");
-  const { parseQueueAddress } = await import("../../../src/tools/queue/queue-address.ts");
+/** A compiled module, which has the version of the workers. */
+const built = (path: string) => import(pathToFileURL(join(repository, "dist", path)).href);
+
+export async function coordinator(url: string, study = "study", key: string | null = null): Promise<Coordinator> {
+  const { queueRunner } = await built("tools/queue/queue-runner.js");
   const warnings: string[] = [];
   const runner = await queueRunner(parseQueueAddress(url, "--queue"), {
     study,
@@ -146,11 +144,26 @@ export async function coordinator(
   return { ...runner, warnings };
 }
 
+/** A server, and a coordinator that is connected to it. */
+export async function startQueue(): Promise<{ server: Server; runner: Coordinator }> {
+  const server = await Server.start();
+  return { server, runner: await coordinator(server.url) };
+}
+
+/** A client that is disconnected after the test. */
+export function clientOf(server: Server): Redis {
+  const redis = new Redis(server.url);
+  ends.push(async () => redis.disconnect());
+  return redis;
+}
+
 /** As the workers know them. */
 export async function keysOf(scenario: Scenario): Promise<(seed: number) => string> {
-  const url = pathToFileURL(join(repository, "dist/runner/jobs/run-key.js")).href;
-  const { runKeys } = (await import(url)) as typeof import("../../../src/runner/jobs/run-key.ts");
-  return runKeys(scenario);
+  return (await built("runner/jobs/run-key.js")).runKeys(scenario);
+}
+
+export async function queueName(): Promise<string> {
+  return (await built("tools/queue/run-queue.js")).queueName();
 }
 
 /** Some tenths of a second; more nodes take longer. */
@@ -159,13 +172,7 @@ export function scenario({ nodes = 2, duration = "3 s", name = "tiny" } = {}): S
     .replace("name: tiny", `name: ${name}`)
     .replace("nodes: 2", `nodes: ${nodes}`)
     .replace("3 s", duration);
-  return parseScenario({
-    file: "tiny.yaml",
-    text,
-    read: (path) => {
-      throw new Error(path);
-    },
-  });
+  return parseScenario({ file: "tiny.yaml", text, read: (path) => expect.fail(path) });
 }
 
 /** Never ends as long as a test lasts. */

@@ -1,21 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { Redis } from "ioredis";
-import { describe, expect, onTestFinished, test } from "vitest";
-import { coordinator, isWanted, local, runAll, Server, scenario, Worker } from "./support.ts";
+import { describe, expect, test } from "vitest";
+import { clientOf, coordinator, isWanted, local, runAll, Server, scenario, startQueue, Worker } from "./support.ts";
 
 const week = 7 * 24 * 3600;
 
-function clientOf(server: Server): Redis {
-  const redis = new Redis(server.url);
-  onTestFinished(() => redis.disconnect());
-  return redis;
-}
-
 describe.skipIf(!isWanted)("the server of a queue", () => {
   test("expires every key within a week: results, abandoned requests and the queue itself", async () => {
-    const server = await Server.start();
+    const { server, runner } = await startQueue();
     const redis = clientOf(server);
-    const runner = await coordinator(server.url);
     const worker = new Worker(["--queue", server.url, "--jobs", "1"]);
     await runAll(runner, scenario(), [1, 2]);
     await worker.kill("SIGTERM");
@@ -31,9 +23,8 @@ describe.skipIf(!isWanted)("the server of a queue", () => {
   });
 
   test("keeps an old result that has just been used, and drops one that has not", async () => {
-    const server = await Server.start();
+    const { server, runner } = await startQueue();
     const redis = clientOf(server);
-    const runner = await coordinator(server.url);
     const worker = new Worker(["--queue", server.url, "--jobs", "1"]);
     await runAll(runner, scenario(), [1, 2]);
     await expect.poll(() => redis.keys("*:saved-*")).toEqual([]);
