@@ -2,9 +2,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Interrupt } from "../../src/runner/terminal/exit-code.ts";
-import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
-import type { Simulator } from "../../src/runner/threads/simulator.ts";
-import { gossipsim } from "./support.ts";
+import { gossipsim, inline, simulatorWith } from "./support.ts";
 
 export const small = `name: a
 duration: 4 s
@@ -15,29 +13,23 @@ workload: [{ key: "load:{node}", from: all, every: 500 ms, phase: random, size: 
 
 /** Runs a command with the cache in `cache/`, and lists the seeds that it simulates. Ctrl-C comes during run `interruptAt`. */
 export async function cached(folder: string, args: readonly string[], interruptAt = 0) {
-  const inner = createInlineSimulator();
   const controller = new AbortController();
   const seen = { simulated: [] as number[], replays: 0 };
-  const simulator: Simulator = {
-    ...inner,
+  const createSimulator = simulatorWith({
     simulate(job, onProgress) {
       if (seen.simulated.push(job.seed) === interruptAt) controller.abort(new Interrupt("interrupted", 130));
-      return inner.simulate(job, onProgress);
+      return inline.simulate(job, onProgress);
     },
     summarize(job, onProgress) {
       seen.simulated.push(job.seed);
-      return inner.summarize(job, onProgress);
+      return inline.summarize(job, onProgress);
     },
     replay(job) {
       seen.replays++;
-      return inner.replay(job);
+      return inline.replay(job);
     },
-  };
-  const io = {
-    env: { GOSSIPSIM_CACHE: "cache" },
-    createSimulator: async () => simulator,
-    interrupted: controller.signal,
-  };
+  });
+  const io = { env: { GOSSIPSIM_CACHE: "cache" }, createSimulator, interrupted: controller.signal };
   return Object.assign(await gossipsim(folder, args, io), seen);
 }
 

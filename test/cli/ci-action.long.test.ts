@@ -6,16 +6,6 @@ import { parse, parseAllDocuments } from "yaml";
 import { bash, project, regressed } from "./ci-project.ts";
 import { gossipsim, read, repository, tiny } from "./support.ts";
 
-interface Step {
-  readonly name: string;
-  readonly id?: string;
-  readonly run?: string;
-  readonly uses?: string;
-  readonly if?: string;
-  readonly env?: Readonly<Record<string, string>>;
-  readonly with?: Readonly<Record<string, string>>;
-}
-
 async function withModule(): Promise<string> {
   const folder = project(`${tiny}workload: [{ module: ../app.mjs }]\n`);
   writeFileSync(join(folder, "app.mjs"), 'export default (node) => void node.addInfo("hello:" + node.id, 1);');
@@ -56,10 +46,7 @@ mv changed.json comments.json
 }
 
 describe("the GitHub Action", () => {
-  const action = parse(read(repository, "action.yml")) as {
-    readonly inputs: Readonly<Record<string, { readonly default: string }>>;
-    readonly runs: { readonly steps: readonly Step[] };
-  };
+  const action = parse(read(repository, "action.yml"));
 
   /** Runs the steps as GitHub does, for a pull request from the repository itself. Gives the exit code and what would be uploaded. */
   function runAction(

@@ -77,9 +77,7 @@ test("its expectations and tolerances are valid in a scenario", async () => {
 });
 
 test("GitHub Actions: the workflow uses the packaged action with valid inputs", () => {
-  const { jobs } = parse(blocks("GitHub Actions", "yaml")[0]!) as {
-    jobs: { gossip: { steps: { uses?: string; with?: Record<string, unknown> }[] } };
-  };
+  const { jobs } = parse(blocks("GitHub Actions", "yaml")[0]!);
   const { files } = JSON.parse(read(repository, "package.json")) as { files: string[] };
   const { inputs } = parse(read(repository, "action.yml")) as { inputs: Record<string, { default: string }> };
   const step = jobs.gossip.steps.find(({ uses }) => uses === "./node_modules/gossipsim")!;
@@ -91,9 +89,7 @@ test("GitHub Actions: the workflow uses the packaged action with valid inputs", 
 
 test("GitLab CI", async () => {
   const folder = await regressed();
-  const { gossip } = parse(blocks("GitLab CI", "yaml")[0]!) as {
-    gossip: { script: string[]; artifacts: { reports: { junit: string } } };
-  };
+  const { gossip } = parse(blocks("GitLab CI", "yaml")[0]!);
   expect(bash(folder, gossip.script.join("\n")).code).toBe(1);
   const report = read(folder, gossip.artifacts.reports.junit);
   expect(XMLValidator.validate(report)).toBe(true);

@@ -2,8 +2,7 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { Interrupt } from "../../src/runner/terminal/exit-code.ts";
-import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
-import { folderWith, gossipsim } from "./support.ts";
+import { folderWith, gossipsim, inline, simulatorWith } from "./support.ts";
 
 const plain = `name: a
 duration: 2 s
@@ -29,7 +28,6 @@ afterEach(() => vi.unstubAllEnvs());
 
 /** Counts the runs that a command finishes. Ctrl-C comes after `limit` of them. */
 async function counted(folder: string, args: readonly string[], limit = Number.POSITIVE_INFINITY) {
-  const inner = createInlineSimulator();
   const controller = new AbortController();
   let runs = 0;
   const counting =
@@ -40,15 +38,9 @@ async function counted(folder: string, args: readonly string[], limit = Number.P
       runs++;
       return method(...given);
     };
-  const createSimulator = async () => ({
-    ...inner,
-    summarize: counting(inner.summarize),
-    ask: counting(inner.ask),
-  });
-  const outcome = await gossipsim(folder, [...args, "--allow-code"], {
-    createSimulator,
-    interrupted: controller.signal,
-  });
+  const createSimulator = simulatorWith({ summarize: counting(inline.summarize), ask: counting(inline.ask) });
+  const io = { createSimulator, interrupted: controller.signal };
+  const outcome = await gossipsim(folder, [...args, "--allow-code"], io);
   return { ...outcome, runs };
 }
 

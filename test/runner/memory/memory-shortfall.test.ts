@@ -1,9 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { refuseIfTooLarge } from "../../../src/runner/memory/memory-shortfall.ts";
 import { workClock } from "../../../src/runner/terminal/progress-of-runs.ts";
-import { createInlineSimulator } from "../../../src/runner/threads/inline-simulator.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
-import { folderWith, gossipsim } from "../../cli/support.ts";
+import { folderWith, gossipsim, simulatorWith } from "../../cli/support.ts";
 
 const text = (nodes: number, duration = "5 s") =>
   `name: small\nduration: ${duration}\ncluster: { nodes: ${nodes} }\nnetwork: { sites: { latency: 1 ms } }\n`;
@@ -24,7 +23,7 @@ describe("a run that needs several times the machine's memory", () => {
       started.push("run");
       throw new Error("not in this test");
     };
-    return { createSimulator: async () => ({ ...createInlineSimulator(), simulate: start, ask: start }) };
+    return { createSimulator: simulatorWith({ simulate: start, ask: start }) };
   };
 
   it.for(commands)("is refused by %s with its estimate", { tags: "slow" }, async (command) => {
@@ -54,11 +53,9 @@ describe("a run that needs several times the machine's memory", () => {
   ] as const)("gets a warning from %j", { tags: "slow" }, async ([[command, ...options], warning]) => {
     const fail = () => Promise.reject(new Error("not in this test"));
     const estimate = async () => ({ milliseconds: 1, found: "measured" }) as const;
-    const simulator = { ...createInlineSimulator(), estimate, ask: fail };
+    const createSimulator = simulatorWith({ estimate, ask: fail });
     const folder = folderWith({ "small.yaml": text(50_000) });
-    const { out, err } = await gossipsim(folder, [command, "small.yaml", ...options], {
-      createSimulator: async () => simulator,
-    });
+    const { out, err } = await gossipsim(folder, [command, "small.yaml", ...options], { createSimulator });
     expect(err + out).toMatch(warning);
   });
 

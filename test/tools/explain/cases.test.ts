@@ -35,37 +35,38 @@ function caseOf(scenario, metric: string, act: (trace) => void) {
   return decidingCase()?.case;
 }
 
+/** Each is a time at which node 1 publishes, and the delays after which the next nodes have the update. */
+function updates(...all: number[][]) {
+  return (trace) => {
+    for (const [time, ...delays] of all) {
+      const info = version("k", 1, time);
+      trace.stored(time, 1, info);
+      for (const [index, delay] of delays.entries()) trace.stored(time + delay, index + 2, relayed(info));
+    }
+  };
+}
+
 test.for([
   ["t50.p50", { took: 2, what: { node: 2, publishedAt: 100 } }],
   ["t99.9.p50", { took: 20, what: { node: 3, publishedAt: 100 } }],
   ["t100.max", { what: { node: 3, publishedAt: 200, isLacking: true } }],
   ["t50.mean", { took: 2 }],
 ])("dissemination.%s is decided by the nearest arrival, or if censored by a missing one", ([name, found]) => {
-  const act = (trace) => {
-    for (const [time, ...delays] of [
-      [0, 1, 10],
-      [100, 2, 20],
-      [200, 6],
-    ]) {
-      const info = version("k", 1, time);
-      trace.stored(time, 1, info);
-      for (const [index, delay] of delays.entries()) trace.stored(time + delay, index + 2, relayed(info));
-    }
-  };
+  const act = updates([0, 1, 10], [100, 2, 20], [200, 6]);
   expect(caseOf(cockroach, `dissemination.${name}`, act)).toMatchObject(found);
 });
 
 /** Node 3 is down from 20 s to 30 s. Node 2 is the last to notice both. */
-const outage = (notice: (trace, time: number, node: number, peer: number, state: string) => void) => (trace) => {
+const outage = (method: "viewChanged" | "memberChanged") => (trace) => {
   const fault = crash(3);
   const meet = (time: number) => {
     for (const peer of ids(3))
-      for (const node of [peer, 3, 1, 2]) notice(trace, time + (peer === 3 && node === 2 ? s : 0), node, peer, "alive");
+      for (const node of [peer, 3, 1, 2]) trace[method](time + (peer === 3 && node === 2 ? s : 0), node, peer, "alive");
   };
   meet(1 * s);
   trace.nodeDown(20 * s, 3);
   trace.fault(20 * s, fault, true, 0);
-  for (const node of [1, 2]) notice(trace, (21 + node) * s, node, 3, "dead");
+  for (const node of [1, 2]) trace[method]((21 + node) * s, node, 3, "dead");
   start(trace, [3], 30 * s);
   trace.fault(30 * s, fault, false, 0);
   meet(32 * s);
@@ -80,21 +81,8 @@ test.for([
   ["settled.time", 33, null, "alive"],
 ])("with views, %s is decided by the change at %i s", ([metric, time, took, state]) => {
   const found = { time: time * s, took, what: { type: "view", node: 2, peer: 3, state } };
-  expect(
-    caseOf(
-      memberlist,
-      metric,
-      outage((trace, ...event) => trace.viewChanged(...event)),
-    ),
-  ).toEqual(found);
-  if (time < 30)
-    expect(
-      caseOf(
-        library,
-        metric,
-        outage((trace, ...event) => trace.memberChanged(...event)),
-      ),
-    ).toEqual(found);
+  expect(caseOf(memberlist, metric, outage("viewChanged"))).toEqual(found);
+  if (time < 30) expect(caseOf(library, metric, outage("memberChanged"))).toEqual(found);
 });
 
 test.for([
@@ -147,16 +135,7 @@ test("a metric can have a value without a single case", () => {
 });
 
 test("an arrival that took as long, but crossed another threshold, is not the case", () => {
-  const act = (trace) => {
-    for (const [time, ...delays] of [
-      [0, 1, 5],
-      [100, 5, 9],
-    ]) {
-      const info = version("k", 1, time);
-      trace.stored(time, 1, info);
-      for (const [index, delay] of delays.entries()) trace.stored(time + delay, index + 2, relayed(info));
-    }
-  };
+  const act = updates([0, 1, 5], [100, 5, 9]);
   expect(caseOf(cockroach, "dissemination.t50.max", act)).toMatchObject({ time: 105, what: { node: 2 } });
 });
 
@@ -165,7 +144,7 @@ test.for([
   ["recovery.connections", 35, 1],
 ])("with a suspicion just after the return and one long after, %s is decided at %i s", ([metric, time, node]) => {
   const act = (trace) => {
-    outage((_, ...event) => trace.viewChanged(...event))(trace);
+    outage("viewChanged")(trace);
     for (const at of [34, 70]) {
       trace.viewChanged(at * s, 1, 2, "suspect");
       trace.viewChanged((at + 1) * s, 1, 2, "alive");

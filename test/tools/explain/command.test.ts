@@ -1,8 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
-import { createInlineSimulator } from "../../../src/runner/threads/inline-simulator.ts";
-import { folderWith, gossipsim } from "../../cli/support.ts";
+import { folderWith, gossipsim, inline, simulatorWith } from "../../cli/support.ts";
 
 const scenario = `name: four
 duration: 3 s
@@ -99,10 +98,8 @@ workload: [{ key: k, from: web, size: 9 B }]`,
 });
 
 test("explain times a share of the nodes that the scenario does not name", async () => {
-  const [ofShare, ofAll] = [
-    await explain("--metric", "dissemination.t80.max"),
-    await explain("--metric", "dissemination.t100.max"),
-  ];
+  const ofShare = await explain("--metric", "dissemination.t80.max");
+  const ofAll = await explain("--metric", "dissemination.t100.max");
   // Of four nodes, 80 % are all.
   const timeIn = ({ out }) => /[\d.]+ ms/.exec(out)[0];
   expect(timeIn(ofShare)).toBe(timeIn(ofAll));
@@ -123,12 +120,10 @@ test.each([
     /skipped +by node 3.*\na at node 3\n +published +at 22/s,
   ],
 ])("explain --metric takes few runs if %s", { tags: "slow" }, async (_, metric, settings, runs, text) => {
-  const inner = createInlineSimulator();
-  const simulator = { ...inner, ask: vi.fn(inner.ask), simulate: vi.fn(inner.simulate) };
+  const simulator = { ask: vi.fn(inline.ask), simulate: vi.fn(inline.simulate) };
+  const createSimulator = simulatorWith(simulator);
   const args = ["explain", "four.yaml", "--metric", metric, ...settings.flatMap((one) => ["--set", one])];
-  const { out } = await gossipsim(folderWith({ "four.yaml": scenario }), args, {
-    createSimulator: async () => simulator,
-  });
+  const { out } = await gossipsim(folderWith({ "four.yaml": scenario }), args, { createSimulator });
   expect(out).toMatch(text);
   expect(simulator.ask.mock.calls.length + simulator.simulate.mock.calls.length).toBe(runs);
 });

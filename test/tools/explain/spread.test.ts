@@ -9,15 +9,9 @@ function following(options = {}) {
   const probe = spreadProbe(scenario, { key: "k", at: null, ...options });
   start(probe, [4, 3, 2, 1]);
   probe.stored(10, 1, info);
+  const usual = [version("other", 1, 0), info];
   /** Without `receivedAt` the message is lost. */
-  const send = (
-    from: number,
-    to: number,
-    sentAt: number,
-    receivedAt?: number,
-    end = null,
-    delta = [version("other", 1, 0), info],
-  ) => {
+  const send = (from: number, to: number, sentAt: number, receivedAt?: number, end = null, delta = usual) => {
     const sent = message(0, delta);
     probe.messageSent(sentAt, from, sent, to, end);
     if (receivedAt === undefined) return;
@@ -64,14 +58,11 @@ test("a hop waits for its receiver to start, and for the first message on its st
 
 test("an info that is stored later came with the last copy that arrived from its peer", () => {
   const { probe, send, spread } = following();
-  for (const copy of [
-    [1, 2, 11, 12],
-    [1, 2, 13, 14],
-    [1, 2, 15],
-    [3, 2, 16, 17],
-    [1, 3, 18, 19],
-  ])
-    send(...copy);
+  send(1, 2, 11, 12);
+  send(1, 2, 13, 14);
+  send(1, 2, 15);
+  send(3, 2, 16, 17);
+  send(1, 3, 18, 19);
   probe.stored(20, 2, relayed(info));
   probe.stored(20, 4, relayed(info));
   expect(spread().arrivals).toMatchObject([{ delays: { waiting: 3, receiverWork: 6 } }]);

@@ -7,7 +7,7 @@ import { paths } from "../../../src/node/grpc/paths.ts";
 import { defaultClientOptions, RpcClient } from "../../../src/node/grpc/rpc-client.ts";
 import { inlineGrpcThreads } from "../../../src/tools/real/grpc-threads.ts";
 import { runReal } from "../../../src/tools/real/run-real.ts";
-import { folderWith, gossipsim } from "../../cli/support.ts";
+import { folderWith, gossipsim, inline, simulatorWith, tiny } from "../../cli/support.ts";
 import { measure } from "../../running.ts";
 import { scenario } from "../../simulation/support.ts";
 
@@ -86,4 +86,20 @@ network: { sites: { latency: 1 ms } }
   expect(readFileSync(join(folder, "reports/my/summary.md"), "utf8")).toContain("--real");
   const compared = await gossipsim(folder, ["compare", "my.yaml", "--real", "--no-html", "--no-charts"]);
   expect(compared).toMatchObject({ code: 0, out: expect.stringMatching(/seed 1; .*\n\n +my +real\n/) });
+});
+
+test.each([
+  ["--real", [false, true]],
+  ["--set=cluster.nodes=3", [false, false]],
+])("with %s, compare runs its sides in real time: %j", async (flag, expected) => {
+  const asked: boolean[] = [];
+  const createSimulator = simulatorWith({
+    simulate({ isReal = false, ...job }, onProgress) {
+      asked.push(isReal);
+      return inline.simulate(job, onProgress);
+    },
+  });
+  const command = `compare tiny.yaml ${flag} --seeds 1 --no-html --no-charts`;
+  const { code } = await gossipsim(folderWith({ "tiny.yaml": tiny }), command, { createSimulator });
+  expect({ code, asked }).toEqual({ code: 0, asked: expected });
 });

@@ -1,11 +1,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, type MockInstance, test, vi } from "vitest";
 import { CockroachNode } from "../../../src/cockroach/node.ts";
 import { Server } from "../../../src/gossip/peers/server.ts";
-import { createInlineSimulator } from "../../../src/runner/threads/inline-simulator.ts";
-import type { Simulator } from "../../../src/runner/threads/simulator.ts";
-import { folderWith, gossipsim } from "../../cli/support.ts";
+import { folderWith, gossipsim, inline, simulatorWith } from "../../cli/support.ts";
 
 const scenario = `name: eight
 duration: 3 s
@@ -14,30 +12,25 @@ network: { sites: { latency: 5 ms } }
 `;
 const folder = () => folderWith({ "eight.yaml": scenario });
 
-/** In runs with encoded messages something is different: `tamper` makes it so, and returns what undoes it. */
-function tampering(tamper: () => () => void) {
-  return async (): Promise<Simulator> => {
-    const inner = createInlineSimulator();
-    const tampered = async <Result>(isTampered: boolean, action: () => Promise<Result>) => {
-      const undo = isTampered ? tamper() : () => {};
-      // One after the other, so that nobody else sees it.
-      return action().finally(undo);
-    };
-    let last: Promise<unknown> = Promise.resolve();
-    const inTurn = <Result>(isTampered: boolean, action: () => Promise<Result>): Promise<Result> => {
-      const next = last.then(() => tampered(isTampered, action));
-      last = next.catch(() => {});
-      return next;
-    };
-    return {
-      ...inner,
-      ask: (job, onProgress) => {
-        const { question } = job;
-        return inTurn(question.about === "events" && question.wire === "encoded", () => inner.ask(job, onProgress));
-      },
-      replay: (job) => inTurn(job.wire === "encoded", () => inner.replay(job)),
-    };
+/** In runs with encoded messages something is different: `tamper` makes it so, with a spy. */
+function tampering(tamper: () => MockInstance) {
+  let last: Promise<unknown> = Promise.resolve();
+  // One after the other, so that nobody else sees it.
+  const inTurn = <Result>(isTampered: boolean, action: () => Promise<Result>): Promise<Result> => {
+    const next = last.then(() => {
+      const spy = isTampered ? tamper() : null;
+      return action().finally(() => spy?.mockRestore());
+    });
+    last = next.catch(() => {});
+    return next;
   };
+  return simulatorWith({
+    ask: (job, onProgress) => {
+      const { question } = job;
+      return inTurn(question.about === "events" && question.wire === "encoded", () => inline.ask(job, onProgress));
+    },
+    replay: (job) => inTurn(job.wire === "encoded", () => inline.replay(job)),
+  });
 }
 
 describe("verify", () => {
@@ -54,10 +47,9 @@ describe("verify", () => {
   }, async () => {
     const createSimulator = tampering(() => {
       const { connectedNodes } = Server.prototype;
-      const spy = vi.spyOn(Server.prototype, "connectedNodes").mockImplementation(function (this: Server) {
+      return vi.spyOn(Server.prototype, "connectedNodes").mockImplementation(function (this: Server) {
         return connectedNodes.call(this).toReversed();
       });
-      return () => spy.mockRestore();
     });
     const { code, out } = await gossipsim(folder(), ["verify", "eight.yaml", "--wire", "encoded"], { createSimulator });
     expect(code).toBe(1);
@@ -69,10 +61,9 @@ describe("verify", () => {
   test("detects code that reads the clock", { tags: "slow" }, async () => {
     const createSimulator = tampering(() => {
       const uniform = CockroachNode.prototype.uniform;
-      const spy = vi.spyOn(CockroachNode.prototype, "uniform").mockImplementation(function (this: CockroachNode) {
+      return vi.spyOn(CockroachNode.prototype, "uniform").mockImplementation(function (this: CockroachNode) {
         return (uniform.call(this) + performance.now()) % 1;
       });
-      return () => spy.mockRestore();
     });
     const { code, out } = await gossipsim(folder(), ["verify", "eight.yaml", "--wire", "encoded"], { createSimulator });
     expect(code).toBe(1);
