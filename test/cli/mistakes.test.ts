@@ -13,7 +13,6 @@ const mistakes: readonly (readonly [string, string])[] = [
   ["--json run tiny.yaml", "--json goes after the command: gossipsim run … --json"],
   ["--frob", 'unknown option --frob; "gossipsim --help" lists them'],
   ["validate", 'validate: expected at least one scenario file; "gossipsim list" shows the built-in ones'],
-  ["validate", 'validate: expected at least one scenario file; "gossipsim list" shows the built-in ones'],
   ["run tiny.yaml --sede 1", "run: unknown option --sede; did you mean --seed?"],
   ["run tiny.yaml --frobnicate", 'run: unknown option --frobnicate; "gossipsim run --help" lists them'],
   ["run tiny.yaml -x", 'run: unknown option -x; "gossipsim run --help" lists them'],
@@ -125,4 +124,16 @@ test("every invalid file is named, and none of the valid ones runs", async () =>
 test("a mistake in --set is reported once, however many files there are", async () => {
   const { err } = await gossipsim(badPlace(), ["validate", "tiny.yaml", "tiny.yaml", "--set", "cluster.nods=1"]);
   expect(err).toBe('gossipsim: --set cluster.nods=1: unknown key "nods"; did you mean "nodes"?\n');
+});
+
+test.each([
+  ["a wrong value", ["wrong.yaml"], "gossipsim: wrong.yaml:3:11: duration: expected a duration"],
+  ["a wrong --set", ["tiny.yaml", "--set", "cluster.nodes=many"], "gossipsim: --set cluster.nodes"],
+  ["a missing file", ["none.yaml"], "gossipsim: none.yaml: "],
+])("--print reports %s as validate does without it", async (_, args, start) => {
+  const folder = folderWith({ "tiny.yaml": tiny, "wrong.yaml": tiny.replace("3 s", "5") });
+  const printed = await gossipsim(folder, ["validate", ...args, "--print"]);
+  expect(printed).toEqual(await gossipsim(folder, ["validate", ...args]));
+  expect(printed.code).toBe(2);
+  expect(printed.err.slice(0, start.length)).toBe(start);
 });

@@ -1,4 +1,4 @@
-import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { folderWith, gossipsim, tiny } from "./support.ts";
@@ -60,8 +60,7 @@ describe("--open", () => {
   /** A browser that notes what it is to show. */
   function browserIn(folder: string): { path: string; opened: () => string } {
     const [path, note] = [join(folder, "browser"), join(folder, "opened")];
-    writeFileSync(path, `#!/bin/sh\necho "$1" > "${note}.new" && mv "${note}.new" "${note}"\n`);
-    chmodSync(path, 0o755);
+    writeFileSync(path, `#!/bin/sh\necho "$1" > "${note}.new" && mv "${note}.new" "${note}"\n`, { mode: 0o755 });
     return { path, opened: () => (existsSync(note) ? readFileSync(note, "utf8").trim() : "") };
   }
 
