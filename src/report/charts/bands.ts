@@ -97,14 +97,8 @@ function kindOf({ words }: Pick<NamedFault, "words">): string {
 
 /** A band for each moment at which faults begin in any of the runs. */
 function bandsByStart(runs: readonly (readonly NamedFault[])[], end: Time): Band[] {
-  const byStart = new Map<Time, (NamedFault & { run: number })[]>();
-  for (const [run, faults] of runs.entries())
-    for (const fault of faults) {
-      const together = byStart.get(fault.from) ?? [];
-      byStart.set(fault.from, together);
-      together.push({ ...fault, run });
-    }
-  return [...byStart]
+  const all = runs.flatMap((faults, run) => faults.map((fault) => ({ ...fault, run })));
+  return [...Map.groupBy(all, ({ from }) => from)]
     .sort(([a], [b]) => a - b)
     .map(([from, faults]) => ({
       from,

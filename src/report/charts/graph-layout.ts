@@ -76,15 +76,8 @@ function byShape({ nodeSite: { length }, shape, links, path }: UnplacedGraph): N
 function bySite(graph: UnplacedGraph, width: number, height: number): Layout {
   const { nodeSite, sites, siteRegions } = graph;
   const siteNames = sites.map(({ name }) => name);
-  const layout = layoutNodes({
-    width,
-    height,
-    nodeSite,
-    siteNames,
-    siteRegions,
-    siteX: sites.map(({ x }) => x),
-    siteY: sites.map(({ y }) => y),
-  });
+  const [siteX, siteY] = [sites.map(({ x }) => x), sites.map(({ y }) => y)];
+  const layout = layoutNodes({ width, height, nodeSite, siteNames, siteRegions, siteX, siteY });
   const members = sites.map(() => ({ nodes: [] as number[], links: [] as GraphLink[] }));
   for (const [index, site] of nodeSite.entries()) members[site]?.nodes.push(index + 1);
   for (const link of guidingLinks(graph)) {

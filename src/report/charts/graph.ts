@@ -1,6 +1,6 @@
 import type { Chart, ChartConfiguration, ChartDataset } from "chart.js";
 import { assertDefined } from "../../kernel/assert.ts";
-import { sumBy } from "../../kernel/sum.ts";
+import { meanBy, sumBy } from "../../kernel/sum.ts";
 import { visibleLine } from "../safe-text.ts";
 import { wrap } from "../text-layout.ts";
 import { maxNamedSites } from "../web/layout.ts";
@@ -144,17 +144,16 @@ function datasetOf({ nodes, nodeRadius }: Graph, state: DrawnNode["state"], scal
   }
   const { colour, style, isHollow } = nodeMarks[state];
   const isPublisher = state === "publisher";
+  const radii = {
+    publisher: Math.max(7, 1.5 * nodeRadius),
+    unreached: 0.9 * nodeRadius,
+    restarted: 1.3 * nodeRadius,
+    down: Math.max(2.5, nodeRadius),
+  };
   return {
     data,
     pointStyle: style,
-    pointRadius:
-      state === "restarted"
-        ? 1.3 * nodeRadius
-        : isPublisher
-          ? Math.max(7, 1.5 * nodeRadius)
-          : isHollow
-            ? 0.9 * nodeRadius
-            : Math.max(2.5, nodeRadius),
+    pointRadius: radii[state],
     pointBackgroundColor: isHollow ? "#ffffff" : colour,
     pointBorderColor: isPublisher ? "#ffffff" : colour,
     pointBorderWidth: isPublisher ? 1.2 : Math.min(1.8, 0.3 + nodeRadius / 4),
@@ -225,14 +224,12 @@ function drawCuts(ctx: Context, graph: Graph): void {
   }
 }
 
-type Size = { readonly width: number; readonly height: number };
-
 type PlacedName = { readonly x: number; readonly y: number; readonly half: number };
 
 const maxNamedNodes = 60;
 
 /** Writes the ids of nodes, and the names of sites and nodes, where there is room. The graph is in pixels. */
-function drawNames(ctx: Context, graph: Graph, scale: ArrivalScale | null, frame: Size): void {
+function drawNames(ctx: Context, graph: Graph, scale: ArrivalScale | null, frame: Frame): void {
   ctx.save();
   ctx.textAlign = "center";
   ctx.textBaseline = "middle";
@@ -259,9 +256,9 @@ function drawIds(ctx: Context, { nodes, nodeRadius }: Graph, scale: ArrivalScale
 }
 
 /** On the first side of its circle where a name covers neither a site nor another name. A few sites try their outer side first. */
-function drawBeside(ctx: Context, sites: Graph["sites"], frame: Size, taken: PlacedName[]): void {
+function drawBeside(ctx: Context, sites: Graph["sites"], frame: Frame, taken: PlacedName[]): void {
   const size = sites.length > 8 ? 9 : 11;
-  const middle = sites.reduce((total, { y }) => total + y, 0) / sites.length;
+  const middle = meanBy(sites, ({ y }) => y);
   ctx.font = font(size);
   for (const site of sites) {
     const text = visibleLine(site.name, 24);

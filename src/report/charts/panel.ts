@@ -42,16 +42,10 @@ function heldUntil({ points, until = 0 }: Curve, end: number): Curve["points"] {
  */
 function withZerosAtEdge(curve: Curve, panel: Panel, extents: Record<"x" | "y", Extent>): Curve {
   if (curve.stacked || curve.kind === "bars" || curve.kind === "columns") return curve;
-  if (curve.kind !== "steps" && !curve.radius)
-    return {
-      ...curve,
-      points: curve.points.map((point) => (hasPlace(panel, point) ? point : { ...point, y: Number.NaN })),
-    };
+  const withGap = (point: Point) => (hasPlace(panel, point) ? point : { ...point, y: Number.NaN });
   const placed = (on: "x" | "y", value: number) => (panel[on].logarithmic && value === 0 ? extents[on].min : value);
-  return {
-    ...curve,
-    points: curve.points.map((point) => ({ ...point, x: placed("x", point.x), y: placed("y", point.y) })),
-  };
+  const atEdge = (point: Point) => ({ ...point, x: placed("x", point.x), y: placed("y", point.y) });
+  return { ...curve, points: curve.points.map(curve.kind === "steps" || curve.radius ? atEdge : withGap) };
 }
 
 /** The panel for Chart.js, with `above` pixels for labels between title and chart. */

@@ -66,11 +66,9 @@ const rehearsal: Picture = {
  */
 function numberClips(svg: string): string {
   const numbers = new Map<string, number>();
-  return svg.replace(/(?<=(?:<clipPath id="|url\(#)cl_)[0-9a-f]+/g, (id) => {
-    const number = numbers.get(id) ?? numbers.size + 1;
-    numbers.set(id, number);
-    return String(number);
-  });
+  return svg.replace(/(?<=(?:<clipPath id="|url\(#)cl_)[0-9a-f]+/g, (id) =>
+    String(numbers.getOrInsert(id, numbers.size + 1)),
+  );
 }
 
 interface Renderer {

@@ -71,10 +71,9 @@ export const maxLines = 12;
 export function looksOf(count: number): Required<Look>[] {
   // The lightest shades are for many lines only.
   const last = Math.max(1, count - 1) * (count <= 3 ? 1.3 : 1);
-  return Array.from({ length: count }, (_, index) => ({
+  return categoryLooks(count).map((look, index) => ({
+    ...look,
     colour: cycled(palette, Math.round((index / last) * (palette.length - 1))),
-    dash: cycled(dashes, index),
-    shape: cycled(shapes, index),
   }));
 }
 
@@ -82,7 +81,7 @@ export function looksOf(count: number): Required<Look>[] {
  * For alternatives without an order: hues that the colour-blind can tell apart, on a light or a dark page, and dashes
  * for where lines coincide.
  */
-export function categoryLooks(count: number): Look[] {
+export function categoryLooks(count: number): Required<Look>[] {
   return Array.from({ length: count }, (_, index) => ({
     colour: cycled(hues, index),
     dash: cycled(dashes, index),
