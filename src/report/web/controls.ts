@@ -1,6 +1,6 @@
 import type { Time } from "../../kernel/time.ts";
 import { clockText, parseTime } from "./clock-text.ts";
-import { button, make, setText } from "./dom.ts";
+import { button, make, selectMenu, setText } from "./dom.ts";
 import type { Movement } from "./movement.ts";
 import { colourNames, coloursOf } from "./node-colours.ts";
 import { following } from "./opening.ts";
@@ -11,34 +11,27 @@ import type { NodeColour } from "./view.ts";
 
 /** The row above the picture: time on the left, what to look at on the right. */
 export function makeControls(store: ViewStore, runs: readonly RunModel[], movement: Movement, end: Time): Shown {
-  const parts = [
-    playButton(movement),
-    clock(store, end),
-    plain(button("‹", "previous event ([)", () => movement.jump(-1))),
-    plain(button("›", "next event (])", () => movement.jump(1))),
-    speedChoice(store),
-    plain(button("−", "zoom out (-)", () => movement.zoom(2))),
-    plain(button("+", "zoom in (+)", () => movement.zoom(0.5))),
-    plain(button("all", "show the whole run (0)", movement.whole)),
-    plain(make("span", { class: "space" })),
-    colourChoice(store, runs),
-    nodeField(store, runs),
-    keyField(store, runs),
-  ];
+  const [play, time, speed] = [playButton(movement), clock(store, end), speedChoice(store)];
+  const subjects = [colourChoice(store, runs), nodeField(store, runs), keyField(store, runs)];
   return {
     element: make(
       "div",
       { class: "controls", role: "group", "aria-label": "time and colours" },
-      ...parts.map(({ element }) => element),
+      play.element,
+      time.element,
+      button("‹", "previous event ([)", () => movement.jump(-1)),
+      button("›", "next event (])", () => movement.jump(1)),
+      speed.element,
+      button("−", "zoom out (-)", () => movement.zoom(2)),
+      button("+", "zoom in (+)", () => movement.zoom(0.5)),
+      button("all", "show the whole run (0)", movement.whole),
+      make("span", { class: "space" }),
+      ...subjects.map(({ element }) => element),
     ),
     show(view) {
-      for (const part of parts) part.show(view);
+      for (const part of [play, time, speed, ...subjects]) part.show(view);
     },
   };
-}
-
-function plain(element: HTMLElement): Shown {
-  return { element, show() {} };
 }
 
 function playButton({ toggle }: Movement): Shown {
@@ -77,17 +70,16 @@ const speeds: readonly (readonly [label: string, nanosecondsPerSecond: number])[
 ];
 
 function speedChoice(store: ViewStore): Shown {
-  const options = [["", "speed: auto"], ...speeds.map(([label, size]) => [String(size), label] as const)] as const;
-  const element = choice("speed", options, (value) => store.update({ speed: value === "" ? null : Number(value) }));
+  const options = speeds.map(([label, value]) => make("option", { value }, label));
+  const element = selectMenu("speed", [make("option", { value: "" }, "speed: auto"), ...options]);
+  element.addEventListener("change", () => store.update({ speed: Number(element.value) || null }));
   return field(element, () => String(store.view.speed ?? ""));
 }
 
 function colourChoice(store: ViewStore, runs: readonly RunModel[]): Shown {
-  const element = choice(
-    "colour nodes by",
-    coloursOf(runs).map((name) => [name, `colours: ${colourNames[name]}`] as const),
-    (value) => store.update({ colour: value as NodeColour, key: null }),
-  );
+  const options = coloursOf(runs).map((value) => make("option", { value }, `colours: ${colourNames[value]}`));
+  const element = selectMenu("colour nodes by", options);
+  element.addEventListener("change", () => store.update({ colour: element.value as NodeColour, key: null }));
   element.append(make("option", { value: "", hidden: true }, "colours: update"));
   return field(element, () => (store.view.key === null ? store.view.colour : ""));
 }
@@ -141,18 +133,4 @@ function field(element: HTMLInputElement | HTMLSelectElement, text: () => string
       element.setCustomValidity("");
     },
   };
-}
-
-function choice(
-  label: string,
-  options: readonly (readonly [value: string, text: string])[],
-  onChange: (value: string) => void,
-): HTMLSelectElement {
-  const element = make(
-    "select",
-    { "aria-label": label, title: label },
-    ...options.map(([value, text]) => make("option", { value }, text)),
-  );
-  element.addEventListener("change", () => onChange(element.value));
-  return element;
 }

@@ -25,6 +25,15 @@ export function button(label: string, title: string, onClick: () => void): HTMLB
   return made;
 }
 
+export function selectMenu(label: string, options: readonly HTMLOptionElement[]): HTMLSelectElement {
+  return make("select", { "aria-label": label, title: label }, ...options);
+}
+
+/** A list of names, each with its value. */
+export function factList(rows: readonly (readonly [string, Child])[], attributes = {}): HTMLElement {
+  return make("dl", attributes, ...rows.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)]));
+}
+
 /** A square in one of the theme's colours for series. */
 export function swatch(index: number): HTMLElement {
   return make("span", { class: "swatch series", style: `background: var(--series-${index + 1})` });
@@ -90,11 +99,7 @@ export function shownSize(canvas: HTMLCanvasElement) {
 }
 
 /** Makes the canvas as large as it is shown, in the pixels of the screen; its context draws in those of the page. */
-export function fitCanvas(canvas: HTMLCanvasElement): {
-  context: CanvasRenderingContext2D;
-  width: number;
-  height: number;
-} {
+export function fitCanvas(canvas: HTMLCanvasElement) {
   const { width, height } = shownSize(canvas);
   const ratio = window.devicePixelRatio || 1;
   const [wide, high] = [Math.round(width * ratio), Math.round(height * ratio)];

@@ -1,17 +1,11 @@
 import type { Time } from "../../kernel/time.ts";
+import type { Box } from "../charts/labels.ts";
 import { theme } from "./theme.ts";
 
 export interface FaultSpan {
   readonly from: Time;
   /** Null: until the end of the run. */
   readonly to: Time | null;
-}
-
-interface Area {
-  readonly left: number;
-  readonly right: number;
-  readonly top: number;
-  readonly bottom: number;
 }
 
 /**
@@ -22,7 +16,7 @@ export function drawFaults(
   context: CanvasRenderingContext2D,
   faults: readonly FaultSpan[],
   x: (time: Time) => number,
-  { left, right, top, bottom }: Area,
+  { left, right, top, bottom }: Box,
   colour = theme().refused,
 ): void {
   const [spans, beginnings] = [new Path2D(), new Path2D()];

@@ -4,7 +4,7 @@ import type { RecordingHeader } from "../../measure/recording/recording.ts";
 import type { RunDataColumn } from "../html/run-data.ts";
 import { clockText } from "./clock-text.ts";
 import { deliveryTimes, receiptsOf, timeToReach } from "./deliveries.ts";
-import { make, patch } from "./dom.ts";
+import { factList, make, patch } from "./dom.ts";
 import { type LinkPhase, linksAt } from "./link-phases.ts";
 import { following, slowMotionOf } from "./opening.ts";
 import { membershipSeries, type Points, type ReportedModel, trafficSeries, valueAt } from "./reported-series.ts";
@@ -79,8 +79,7 @@ export class Inspector {
   #cluster(view: View): Node[] {
     const { time } = view;
     const { run, data } = this.#model;
-    const nodes = Array.from({ length: run.header.nodes }, (_, index) => index + 1);
-    const states = nodes.map((node) => run.stateOf(node, time));
+    const states = run.statesAt(time);
     const count = (state: string) => states.filter((each) => each === state).length;
     const open = run.links.filter(({ opened, ended }) => opened <= time && ended > time).length;
     const bytes = valueAt(this.#traffic, time) ?? 0;
@@ -88,7 +87,7 @@ export class Inspector {
     const advice = `Select a node${run.hasOverlay ? " or a connection" : ""} in the picture for details.`;
     return [
       make("h3", {}, `Cluster at ${clockText(time, view)}`),
-      facts([
+      factList([
         [
           "nodes up",
           `${formatCount(count("up"))} of ${formatCount(run.header.nodes)}${count("paused") > 0 ? `, ${count("paused")} paused` : ""}`,
@@ -108,17 +107,8 @@ export class Inspector {
   #latestEvents(view: View): HTMLElement {
     const end = lastAtOrBefore(this.#eventTimes, view.time) + 1;
     const events = this.#events.slice(Math.max(0, end - 7), end).reverse();
-    const items = events.map((event) =>
-      make(
-        "li",
-        {},
-        make("time", {}, clockText(event.time, view)),
-        " ",
-        this.#goTo(event.client),
-        " → ",
-        this.#goTo(event.server),
-        ` ${event.words}`,
-      ),
+    const items = events.map(({ time, client, server, words }) =>
+      timedItem(clockText(time, view), this.#goTo(client), " → ", this.#goTo(server), ` ${words}`),
     );
     return make("ol", { class: "events" }, ...items);
   }
@@ -165,10 +155,16 @@ export class Inspector {
     );
     if (this.#arrivals?.node !== node) this.#arrivals = { node, all: run.arrivalsAt(node) };
     const taken = this.#arrivals.all.filter(({ arrival }) => arrival.time <= time);
+    const updates = taken.slice(-10).map(({ version, arrival }) => {
+      const key = this.#follow(run.header.keys[version.key] ?? "", version.time);
+      const time = clockText(arrival.time, view);
+      if (arrival.from !== 0) return timedItem(time, key, " from ", this.#goTo(arrival.from));
+      return timedItem(time, key, node === version.origin ? " published here" : null);
+    });
     const group = groups[run.column("nodeGroup")[node - 1] ?? 0] ?? "";
     return [
       make("h3", {}, `Node ${node} at ${clockText(time, view)}`),
-      facts([
+      factList([
         ["state", run.stateOf(node, time)],
         ...(sites.length > 1 ? [["site", sites[run.column("nodeSite")[node - 1] ?? 0] ?? ""] as const] : []),
         ...(group === "" ? [] : [["group", group] as const]),
@@ -189,24 +185,7 @@ export class Inspector {
         ...links.slice(0, 12).map(({ link, phase }) => this.#linkItem(link, phase, node)),
       ),
       make("h4", {}, "Latest updates"),
-      make(
-        "ol",
-        { class: "events" },
-        ...taken
-          .slice(-10)
-          .reverse()
-          .map(({ version, arrival }) =>
-            make(
-              "li",
-              {},
-              make("time", {}, clockText(arrival.time, view)),
-              " ",
-              this.#follow(run.header.keys[version.key] ?? "", version.time),
-              arrival.from !== 0 ? " from " : node === version.origin ? " published here" : null,
-              arrival.from === 0 ? null : this.#goTo(arrival.from),
-            ),
-          ),
-      ),
+      make("ol", { class: "events" }, ...updates.reverse()),
     ];
   }
 
@@ -251,7 +230,7 @@ export class Inspector {
     const max = Math.max(1, ...up, ...down);
     return [
       heading,
-      facts([
+      factList([
         ["dialled", `${clockText(dialled, view)} (${cause})`],
         ["connected", Number.isFinite(opened) ? clockText(opened, view) : "never"],
         ["ended", Number.isFinite(ended) ? `${clockText(ended, view)}: ${end}` : "not before the end of the run"],
@@ -302,7 +281,7 @@ export class Inspector {
         jump("publication", version),
         jump("next update", versions[place + 1]),
       ),
-      facts([
+      factList([
         ["published", `${clockText(version.time, view)} by node ${version.origin}`],
         ["received by", `${lastAtOrBefore(times, view.time) + 1} of ${nodes} nodes so far, ${times.length} in total`],
         ...Object.entries(others).flatMap(([name, count]) =>
@@ -364,8 +343,8 @@ function thinnedNotes({ thinned, hasMembership, nodes }: RecordingHeader): strin
   ];
 }
 
-function facts(rows: readonly (readonly [string, string | Node])[]): HTMLElement {
-  return make("dl", {}, ...rows.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)]));
+function timedItem(time: string, ...words: readonly (Node | string | null)[]): HTMLElement {
+  return make("li", {}, make("time", {}, time), " ", ...words);
 }
 
 type Span = Pick<View, "time" | "from" | "to">;

@@ -7,12 +7,10 @@ import type { RecordedConnection, RunModel } from "./run-model.ts";
  */
 export type LinkPhase = "open" | "opening" | "forwarded" | "refused" | "culled" | "cut" | "closed" | "failed";
 
+export type LinksByPhase = ReadonlyMap<LinkPhase, readonly RecordedConnection[]>;
+
 /** The connections that there are at `time`, and those that ended less than `glow` before. */
-export function linksAt(
-  run: RunModel,
-  time: Time,
-  glow: number,
-): ReadonlyMap<LinkPhase, readonly RecordedConnection[]> {
+export function linksAt(run: RunModel, time: Time, glow: number): LinksByPhase {
   const found = new Map<LinkPhase, RecordedConnection[]>();
   const isBlocked = run.cutsAt(time);
   const isCut = (a: number, b: number) =>

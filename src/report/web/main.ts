@@ -1,8 +1,9 @@
 import "./style.css";
+import type { RunData } from "../html/run-data.ts";
 import { completeCommands } from "./command-block.ts";
 import { make } from "./dom.ts";
 import { firstDifferenceTime } from "./first-difference.ts";
-import { readRecordingBlocks, readRunData } from "./page-data.ts";
+import { readBlock, readRecordingBlocks } from "./page-data.ts";
 import type { ReportedModel } from "./reported-series.ts";
 import { startResults } from "./results.ts";
 import { RunModel } from "./run-model.ts";
@@ -25,7 +26,7 @@ function start(): void {
 }
 
 function readModel(suffix: string): ReportedModel | null {
-  const [recording, data] = [readRecordingBlocks(`recording${suffix}`), readRunData(`run${suffix}`)];
+  const [recording, data] = [readRecordingBlocks(`recording${suffix}`), readBlock<RunData>(`run${suffix}`)];
   if (recording === null || data === null) return null;
   return { name: data.header.name, run: new RunModel(recording, data.header.overlay), data };
 }

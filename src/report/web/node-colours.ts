@@ -41,8 +41,7 @@ export function coloursOf(runs: readonly RunModel[]): NodeColour[] {
 
 /** `other`: a run that is shown beside it, on the same scale. */
 export function colourNodes(run: RunModel, view: View, other: RunModel | null): NodeLook {
-  const { nodes } = run.header;
-  const states = [undefined, ...Array.from({ length: nodes }, (_, index) => run.stateOf(index + 1, view.time))];
+  const states = [undefined, ...run.statesAt(view.time)];
   const followed = run.followed(view);
   if (followed !== null) return { states, ...follow(run, followed, view) };
   const values = nodeValues(run, view);
@@ -65,7 +64,6 @@ export function scaleEnd(runs: readonly (RunModel | null)[], colour: NodeColour)
 }
 
 function scaleEndOf(run: RunModel, colour: NodeColour): number {
-  if (colour === "known") return 1;
   if (colour === "connections") return 10;
   if (colour === "traffic") return (highOf(run, "sentBytes") * 1e9) / run.header.frame;
   if (colour === "backlog") return highOf(run, "backlogUs") * microsecond;

@@ -2,7 +2,7 @@ import { second } from "../../kernel/time.ts";
 import { visibleText } from "../safe-text.ts";
 import { fitCanvas, make, setText } from "./dom.ts";
 import { fitPlaces, type Layout, layoutNodes, maxNamedSites } from "./layout.ts";
-import { type LinkPhase, linksAt } from "./link-phases.ts";
+import { type LinkPhase, type LinksByPhase, linksAt } from "./link-phases.ts";
 import { colourNodes, type NodeLook } from "./node-colours.ts";
 import { firstSteps, pathLayout } from "./path-layout.ts";
 import type { RecordedConnection, RunModel, Version } from "./run-model.ts";
@@ -11,6 +11,8 @@ import type { ViewStore } from "./store.ts";
 import { theme } from "./theme.ts";
 import { afterglow, speedOf, type View } from "./view.ts";
 import { zoneLabels } from "./zone-layout.ts";
+
+type Context = CanvasRenderingContext2D;
 
 /** The picture of the cluster at the view's moment. */
 export class Overlay {
@@ -52,7 +54,7 @@ export class Overlay {
   }
 
   /** Returns the connections that it shows. */
-  draw(view: View): ReadonlyMap<LinkPhase, readonly RecordedConnection[]> {
+  draw(view: View): LinksByPhase {
     const { context, width, height } = fitCanvas(this.canvas);
     const links = linksAt(this.#run, view.time, afterglow(view));
     this.#links = [...links.values()].flat();
@@ -84,17 +86,14 @@ export class Overlay {
     return links;
   }
 
-  #markDifferentNodes(context: CanvasRenderingContext2D, layout: Layout, other: RunModel, { time }: View): void {
+  #markDifferentNodes(context: Context, layout: Layout, other: RunModel, { time }: View): void {
     context.strokeStyle = theme().difference;
     context.lineWidth = 2;
     for (let node = 1; node < layout.x.length; node++) {
       const isSame =
         this.#run.stateOf(node, time) === other.stateOf(node, time) &&
         this.#run.knownBy(node, time) === other.knownBy(node, time);
-      if (isSame) continue;
-      context.beginPath();
-      context.arc(layout.x[node] ?? 0, layout.y[node] ?? 0, layout.nodeRadius + 3, 0, 2 * Math.PI);
-      context.stroke();
+      if (!isSame) strokeCircle(context, layout.x[node] ?? 0, layout.y[node] ?? 0, layout.nodeRadius + 3);
     }
   }
 
@@ -172,12 +171,7 @@ class OpenLinks {
   #look = "";
   #layout: Layout | null = null;
 
-  draw(
-    context: CanvasRenderingContext2D,
-    layout: Layout,
-    links: readonly RecordedConnection[],
-    isDimmed: boolean,
-  ): void {
+  draw(context: Context, layout: Layout, links: readonly RecordedConnection[], isDimmed: boolean): void {
     const { width, height } = context.canvas;
     const colour = colourOfPhase("open");
     const alpha = (isDimmed && links.length > 200 ? 0.35 : 1) * (links.length > 500 ? 0.3 : 0.5);
@@ -213,19 +207,21 @@ function distanceToLine({ x, y }: Layout, { client, server }: RecordedConnection
   return Math.hypot(ax + along * (bx - ax) - px, ay + along * (by - ay) - py);
 }
 
-function drawSites(context: CanvasRenderingContext2D, { sites, regions = [] }: Layout): void {
+function drawSites(context: Context, { sites, regions = [] }: Layout): void {
   if (sites.length === 1 || (regions.length || sites.length) > maxNamedSites) return;
   context.lineWidth = 1;
   context.strokeStyle = theme().line;
-  for (const { x, y, radius } of [...regions, ...sites]) {
-    context.beginPath();
-    context.arc(x, y, radius, 0, 2 * Math.PI);
-    context.stroke();
-  }
+  for (const { x, y, radius } of [...regions, ...sites]) strokeCircle(context, x, y, radius);
+}
+
+function strokeCircle(context: Context, x: number, y: number, radius: number): void {
+  context.beginPath();
+  context.arc(x, y, radius, 0, 2 * Math.PI);
+  context.stroke();
 }
 
 /** Above the connections, with a halo: names must stay readable. */
-function nameSites(context: CanvasRenderingContext2D, { sites, regions }: Layout): void {
+function nameSites(context: Context, { sites, regions }: Layout): void {
   if (sites.length === 1 || (regions ?? sites).length > maxNamedSites) return;
   const { ink, surface } = theme();
   context.font = "600 12px system-ui, sans-serif";
@@ -267,12 +263,7 @@ const maxDashed = 100;
 const maxWide = 20;
 
 /** All but the open connections, which have a layer of their own. */
-function drawLinks(
-  context: CanvasRenderingContext2D,
-  layout: Layout,
-  byPhase: ReadonlyMap<LinkPhase, readonly RecordedConnection[]>,
-  isDimmed: boolean,
-): void {
+function drawLinks(context: Context, layout: Layout, byPhase: LinksByPhase, isDimmed: boolean): void {
   for (const { phase, dash, width, alpha } of phases) {
     const shown = byPhase.get(phase) ?? [];
     context.globalAlpha = alpha * (isDimmed && phase !== "cut" ? 0.35 : 1);
@@ -286,9 +277,9 @@ function drawLinks(
 
 /** Returns the selected connection, or those of the selected node. */
 function drawSelectedLinks(
-  context: CanvasRenderingContext2D,
+  context: Context,
   layout: Layout,
-  byPhase: ReadonlyMap<LinkPhase, readonly RecordedConnection[]>,
+  byPhase: LinksByPhase,
   { node, link }: View,
 ): RecordedConnection[] {
   if (node === null && link === null) return [];
@@ -306,18 +297,14 @@ function drawSelectedLinks(
 const maxMessageLines = 1500;
 
 /** For a protocol without lasting connections: its fixed overlay, and who is sending to whom. */
-function drawWithoutConnections(context: CanvasRenderingContext2D, layout: Layout, run: RunModel, view: View): void {
+function drawWithoutConnections(context: Context, layout: Layout, run: RunModel, view: View): void {
   const isBlocked = run.cutsAt(view.time);
   const isCut = ({ client, server }: Line) =>
     isBlocked(client, server) || [client, server].some((node) => run.stateOf(node, view.time) !== "up");
   const draw = (lines: readonly Line[], colour: string) => {
     context.globalAlpha = lines.length > 300 ? 0.25 : 0.6;
-    strokeLinks(
-      context,
-      layout,
-      lines.filter((line) => !isCut(line)),
-      { colour, width: 1 },
-    );
+    const working = lines.filter((line) => !isCut(line));
+    strokeLinks(context, layout, working, { colour, width: 1 });
     context.setLineDash([2, 4]);
     strokeLinks(context, layout, lines.filter(isCut), { colour: theme().cut, width: 1 });
     context.setLineDash([]);
@@ -347,12 +334,7 @@ export function versionWithPath(run: RunModel, view: View): Version | null {
 }
 
 /** Open connections that the other run does not have at that moment. */
-function drawDifferentLinks(
-  context: CanvasRenderingContext2D,
-  layout: Layout,
-  links: ReadonlyMap<LinkPhase, readonly RecordedConnection[]>,
-  others: ReadonlyMap<LinkPhase, readonly RecordedConnection[]>,
-): void {
+function drawDifferentLinks(context: Context, layout: Layout, links: LinksByPhase, others: LinksByPhase): void {
   const name = ({ client, server }: RecordedConnection) => client * 1e6 + server;
   const common = new Set((others.get("open") ?? []).map(name));
   const different = (links.get("open") ?? []).filter((link) => !common.has(name(link)));
@@ -361,7 +343,7 @@ function drawDifferentLinks(
 
 /** Draws lines, and sets the colour of what is filled next to theirs. */
 function strokeLinks(
-  context: CanvasRenderingContext2D,
+  context: Context,
   { x, y }: Layout,
   links: readonly Line[],
   { colour, width }: { readonly colour: string; readonly width: number },
@@ -382,12 +364,7 @@ function strokeLinks(
 }
 
 /** Two thirds of the way to the server, where arrows of different clients do not meet. */
-function fillArrows(
-  context: CanvasRenderingContext2D,
-  { x, y, nodeRadius }: Layout,
-  links: readonly Line[],
-  scale = 1,
-): void {
+function fillArrows(context: Context, { x, y, nodeRadius }: Layout, links: readonly Line[], scale = 1): void {
   const size = scale * Math.max(2.2, Math.min(4.5, nodeRadius));
   for (const { client, server } of links) {
     const [ax, ay, bx, by] = [x[client] ?? 0, y[client] ?? 0, x[server] ?? 0, y[server] ?? 0];
@@ -404,40 +381,30 @@ function fillArrows(
 }
 
 /** The way that an info took, its latest steps bold. */
-function drawTree(
-  context: CanvasRenderingContext2D,
-  layout: Layout,
-  tree: NonNullable<NodeLook["tree"]>,
-  view: View,
-): void {
+function drawTree(context: Context, layout: Layout, tree: NonNullable<NodeLook["tree"]>, view: View): void {
   // A spread is often over within one afterglow, and would be bold as a whole.
   const glow = Math.min(afterglow(view), (view.time - (tree[0]?.time ?? 0)) / 5 + 1);
-  const { accent } = theme();
-  const [fresh, settled] = [
-    tree.filter(({ time }) => time + glow > view.time),
-    tree.filter(({ time }) => time + glow <= view.time),
-  ];
-  for (const { steps, colour, width, alpha } of [
-    { steps: settled, colour: accent, width: 1.2, alpha: 0.7 },
-    { steps: fresh, colour: accent, width: 2.6, alpha: 1 },
+  const fresh = tree.filter(({ time }) => time + glow > view.time);
+  const settled = tree.filter(({ time }) => time + glow <= view.time);
+  for (const { steps, width, alpha } of [
+    { steps: settled, width: 1.2, alpha: 0.7 },
+    { steps: fresh, width: 2.6, alpha: 1 },
   ]) {
     const lines = steps.map(({ from, node }) => ({ client: from, server: node }));
     context.globalAlpha = alpha;
-    strokeLinks(context, layout, lines, { colour, width });
+    strokeLinks(context, layout, lines, { colour: theme().accent, width });
     fillArrows(context, layout, lines, 1.2);
   }
   context.globalAlpha = 1;
 }
 
-function markOrigin(context: CanvasRenderingContext2D, { x, y, nodeRadius }: Layout, origin: number): void {
+function markOrigin(context: Context, { x, y, nodeRadius }: Layout, origin: number): void {
   context.strokeStyle = theme().refused;
   context.lineWidth = 3;
-  context.beginPath();
-  context.arc(x[origin] ?? 0, y[origin] ?? 0, nodeRadius + 4, 0, 2 * Math.PI);
-  context.stroke();
+  strokeCircle(context, x[origin] ?? 0, y[origin] ?? 0, nodeRadius + 4);
 }
 
-function drawNodes(context: CanvasRenderingContext2D, layout: Layout, look: NodeLook, view: View): void {
+function drawNodes(context: Context, layout: Layout, look: NodeLook, view: View): void {
   const { x, y, nodeRadius } = layout;
   const { ink, muted, surface, accent } = theme();
   const count = x.length - 1;

@@ -1,7 +1,6 @@
 import { unzlibSync } from "fflate";
 import { type PackedColumns, unpackColumns } from "../../measure/recording/columns.ts";
 import type { RecordingHeader } from "../../measure/recording/recording.ts";
-import type { RunData } from "../html/run-data.ts";
 
 /**
  * Reads a block of the page that `dataBlock` (report/html) wrote; null when there is none. At once, so that a page that
@@ -29,5 +28,3 @@ export function readRecordingBlocks(id: string): PackedColumns<RecordingHeader> 
   const columns = new Proxy(first.columns, { get: (own, name: string) => own[name] ?? column(name) });
   return { header: first.header, columns };
 }
-
-export const readRunData = (id: string) => readBlock<RunData>(id);

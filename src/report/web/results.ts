@@ -24,11 +24,8 @@ function placeFigures(root: HTMLElement, pictures: readonly Picture[], picker?: 
   const more = document.getElementById("viewer") && document.getElementById("more-figures");
   const leading = more ? pictures.filter(({ panels }) => panels.length === 1).slice(0, 2) : pictures;
   showFigures(root, leading, undefined, picker);
-  if (more)
-    showFigures(
-      more,
-      pictures.filter((picture) => !leading.includes(picture)),
-    );
+  const rest = pictures.filter((picture) => !leading.includes(picture));
+  if (more) showFigures(more, rest);
 }
 
 /** Lets the list of a check be narrowed by result and by name. */

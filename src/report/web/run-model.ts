@@ -13,8 +13,6 @@ import { NodeSteps } from "./steps.ts";
 import type { View } from "./view.ts";
 
 export type NodeState = Exclude<(typeof nodeStates)[number], "suspended">;
-export type LinkCause = (typeof linkCauses)[number];
-export type LinkEnd = (typeof linkEnds)[number];
 
 /** An attempt of `client` to connect to `server`. Times are Infinity for what never happened. */
 export interface RecordedConnection {
@@ -23,8 +21,8 @@ export interface RecordedConnection {
   readonly dialled: Time;
   readonly opened: Time;
   readonly ended: Time;
-  readonly cause: LinkCause;
-  readonly end: LinkEnd;
+  readonly cause: (typeof linkCauses)[number];
+  readonly end: (typeof linkEnds)[number];
 }
 
 /** A published version of a key, and who took it in, in the order of time. */
@@ -76,21 +74,9 @@ export class RunModel {
     this.#columns = columns;
     const { nodes } = header;
     const column = (name: ColumnName) => this.column(name);
-    this.#states = new NodeSteps(nodes, {
-      time: column("lifeTime"),
-      node: column("lifeNode"),
-      value: column("lifeState"),
-    });
-    this.#known = new NodeSteps(nodes, {
-      time: column("knownTime"),
-      node: column("knownNode"),
-      value: column("knownCount"),
-    });
-    this.#releases = new NodeSteps(nodes, {
-      time: column("releaseTime"),
-      node: column("releaseNode"),
-      value: column("releaseIndex"),
-    });
+    this.#states = new NodeSteps(nodes, column("lifeTime"), column("lifeNode"), column("lifeState"));
+    this.#known = new NodeSteps(nodes, column("knownTime"), column("knownNode"), column("knownCount"));
+    this.#releases = new NodeSteps(nodes, column("releaseTime"), column("releaseNode"), column("releaseIndex"));
     this.links = Array.from(column("linkClient"), (client, i): RecordedConnection => {
       const dialled = column("linkDialled")[i] ?? 0;
       const after = (offset: number | undefined) => (offset ? dialled + offset - 1 : Number.POSITIVE_INFINITY);
@@ -141,10 +127,14 @@ export class RunModel {
     return state === "suspended" ? "down" : state;
   }
 
+  /** By node id - 1. */
+  statesAt(time: Time): NodeState[] {
+    return Array.from({ length: this.header.nodes }, (_, index) => this.stateOf(index + 1, time));
+  }
+
   /** Nodes that are up or paused. */
   liveAt(time: Time): number {
-    const states = Array.from({ length: this.header.nodes }, (_, index) => this.stateOf(index + 1, time));
-    return states.filter((state) => state !== "down").length;
+    return this.statesAt(time).filter((state) => state !== "down").length;
   }
 
   /** How many live nodes' descriptors this node holds. */
@@ -202,10 +192,7 @@ export class RunModel {
   }
 
   /** Directed traffic between two nodes over the whole run; zeros for a pair that never spoke. */
-  trafficOf(
-    from: number,
-    to: number,
-  ): { readonly bytes: number; readonly messages: number; readonly byFrame: Float64Array } {
+  trafficOf(from: number, to: number) {
     const { endTime, pairFrame } = this.header;
     const byFrame = new Float64Array(Math.floor(endTime / pairFrame) + 1);
     this.#pairs ??= new Map(

@@ -31,21 +31,13 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
     (phase) => run.fixedOverlay === null || !["forwarded", "refused", "culled"].includes(phase),
   );
   const counts = new Map(possible.map((phase) => [phase, make("span", { class: "value" })]));
+  const line = (phase: LinkPhase | "different", ...words: (Node | string)[]) =>
+    make("li", { class: `phase-${phase}` }, make("span", { class: "swatch" }), ...words);
   const ofLinks = make(
     "ul",
     { class: "phases" },
-    ...[...counts].map(([phase, count]) =>
-      make(
-        "li",
-        { class: `phase-${phase}` },
-        make("span", { class: "swatch" }),
-        phase === "cut" ? "of which cut " : `${phase} `,
-        count,
-      ),
-    ),
+    ...[...counts].map(([phase, count]) => line(phase, phase === "cut" ? "of which cut " : `${phase} `, count)),
   );
-  const line = (phase: LinkPhase | "different", text: string) =>
-    make("li", { class: `phase-${phase}` }, make("span", { class: "swatch" }), text);
   const messages = make("li", { class: "messages" }, make("span", { class: "swatch" }), "recent messages");
   const ofLines = make(
     "ul",
@@ -54,7 +46,7 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
     messages,
     run.header.faults.length === 0 ? null : line("cut", "cut"),
   );
-  const ofNodes = nodeLegend(run, other);
+  const ofNodes = make("div", { class: "nodes-legend" });
   const ofConnections = run.hasOverlay ? ofLinks : ofLines;
   if (other !== null) ofConnections.append(line("different", "differs from the other run"));
   const ofOrigin = make("span", {}, make("span", { class: "swatch publisher" }), "publisher");
@@ -66,7 +58,7 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
     { class: "stage" },
     other === null ? null : make("h3", {}, name),
     make("div", { class: "picture" }, canvas, hint),
-    make("div", { class: "legends" }, ofConnections, ofOrigin, ofNodes.element, arrangement),
+    make("div", { class: "legends" }, ofConnections, ofOrigin, ofNodes, arrangement),
   );
   let links: ReadonlyMap<LinkPhase, readonly unknown[]> = new Map();
   return {
@@ -79,22 +71,13 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
       arrangement.hidden = !hasPath;
       ofConnections.hidden = hasPath && view.isByPath;
       ofOrigin.hidden = !ofConnections.hidden;
-      ofNodes.show(view);
+      patch(ofNodes, run.followed(view) ? keyLegend() : colourLegend(run, other, view.colour));
     },
     showCounts() {
       const size = (phase: LinkPhase) => links.get(phase)?.length ?? 0;
       for (const [phase, count] of counts)
         setText(count, formatCount(size(phase) + (phase === "open" ? size("cut") : 0)));
     },
-  };
-}
-
-/** What the colours of nodes mean. */
-function nodeLegend(run: RunModel, other: RunModel | null): Shown {
-  const element = make("div", { class: "nodes-legend" });
-  return {
-    element,
-    show: (view) => patch(element, run.followed(view) ? keyLegend() : colourLegend(run, other, view.colour)),
   };
 }
 

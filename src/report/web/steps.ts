@@ -5,20 +5,20 @@ export class NodeSteps {
   readonly #times: Float64Array;
   readonly #values: Float64Array;
 
-  constructor(nodes: number, log: { time: Float64Array; node: Float64Array; value: Float64Array }) {
-    this.#starts = new Int32Array(nodes + 2);
-    for (const node of log.node) this.#starts[node + 1] = (this.#starts[node + 1] ?? 0) + 1;
-    for (let node = 0; node <= nodes; node++)
+  constructor(count: number, times: Float64Array, nodes: Float64Array, values: Float64Array) {
+    this.#starts = new Int32Array(count + 2);
+    for (const node of nodes) this.#starts[node + 1] = (this.#starts[node + 1] ?? 0) + 1;
+    for (let node = 0; node <= count; node++)
       this.#starts[node + 1] = (this.#starts[node + 1] ?? 0) + (this.#starts[node] ?? 0);
     const places = this.#starts.slice();
-    this.#times = new Float64Array(log.time.length);
-    this.#values = new Float64Array(log.time.length);
-    for (let i = 0; i < log.time.length; i++) {
-      const node = log.node[i] ?? 0;
+    this.#times = new Float64Array(times.length);
+    this.#values = new Float64Array(times.length);
+    for (let i = 0; i < times.length; i++) {
+      const node = nodes[i] ?? 0;
       const place = places[node] ?? 0;
       places[node] = place + 1;
-      this.#times[place] = log.time[i] ?? 0;
-      this.#values[place] = log.value[i] ?? 0;
+      this.#times[place] = times[i] ?? 0;
+      this.#values[place] = values[i] ?? 0;
     }
   }
 

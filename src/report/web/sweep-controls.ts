@@ -1,5 +1,5 @@
 import type { SweepData, SweepPoint } from "../html/sweep-data.ts";
-import { make } from "./dom.ts";
+import { make, selectMenu } from "./dom.ts";
 
 /** The settings of a sweep's chart. */
 export interface PlaneChoice {
@@ -13,37 +13,24 @@ export interface PlaneChoice {
   isShown(point: SweepPoint): boolean;
 }
 
-export function planeControls(data: SweepData): {
-  readonly element: HTMLElement;
-  /** By their names in the address. */
-  readonly fields: Record<string, HTMLInputElement | HTMLSelectElement>;
-  choice(): PlaneChoice;
-} {
-  const ofMetrics = (label: string, chosen: number) =>
-    make(
-      "select",
-      { "aria-label": label, title: label },
-      ...data.metrics.map((metric, value) => make("option", { value, selected: value === chosen }, metric.label)),
-    );
-  const [x, y] = [ofMetrics("horizontal", data.x), ofMetrics("vertical", data.y)];
+export function planeControls(data: SweepData) {
+  const ofMetrics = (chosen: number) =>
+    data.metrics.map((metric, value) => make("option", { value, selected: value === chosen }, metric.label));
+  const [x, y] = [selectMenu("horizontal", ofMetrics(data.x)), selectMenu("vertical", ofMetrics(data.y))];
   const varied = data.axes.flatMap((axis, index) => (axis.levels.length > 1 ? [{ ...axis, index }] : []));
-  const colour = make(
-    "select",
-    { "aria-label": "colour by", title: "colour by" },
-    ...varied.map(({ name, index }) => make("option", { value: index }, `colours: ${name}`)),
-  );
+  const ofAxes = varied.map(({ name, index }) => make("option", { value: index }, `colours: ${name}`));
+  const colour = selectMenu("colour by", ofAxes);
   const filters = varied.map(({ name, levels, index }) => ({
     axis: index,
-    select: make(
-      "select",
-      { "aria-label": `only ${name}`, title: `only ${name}` },
+    select: selectMenu(`only ${name}`, [
       make("option", { value: "" }, `${name}: all`),
       ...levels.map((level, value) => make("option", { value }, `${name}: ${level}`)),
-    ),
+    ]),
   }));
   const front = make("input", { type: "checkbox", checked: true });
   const only = Object.fromEntries(filters.map(({ axis, select }) => [`axis${axis + 1}`, select]));
   return {
+    /** By their names in the address. */
     fields: { x, y, colour, front, ...only },
     element: make(
       "div",
@@ -55,7 +42,7 @@ export function planeControls(data: SweepData): {
       ...filters.map(({ select }) => select),
       make("label", {}, front, "Pareto front"),
     ),
-    choice: () => ({
+    choice: (): PlaneChoice => ({
       x: Number(x.value),
       y: Number(y.value),
       colour: Number(colour.value),

@@ -13,13 +13,10 @@ export interface PlanePoint {
 
 /** The Pareto fronts to mark, one for each task: of those there is no choice. */
 export function frontsOf({ axes }: SweepData, shown: readonly PlanePoint[], { x, y }: PlaneChoice): PlanePoint[][] {
-  const groups = new Map<string, PlanePoint[]>();
-  for (const each of shown) {
-    const { mayBeOptimal, censored } = each.point;
-    if (!mayBeOptimal || censored.includes(x) || censored.includes(y)) continue;
-    const task = each.point.levels.filter((_, axis) => axes[axis]?.isTask).join();
-    groups.set(task, [...(groups.get(task) ?? []), each]);
-  }
+  const candidates = shown.filter(
+    ({ point: { mayBeOptimal, censored } }) => mayBeOptimal && !censored.includes(x) && !censored.includes(y),
+  );
+  const groups = Map.groupBy(candidates, ({ point }) => point.levels.filter((_, axis) => axes[axis]?.isTask).join());
   const fronts = [...groups.values()].map((group) => paretoFront(group, ({ x, y }) => [x, y]));
   // A ring around every point would tell nothing.
   return fronts.flat().length < shown.length ? fronts : [];

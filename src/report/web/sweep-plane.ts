@@ -6,7 +6,7 @@ import { formatMetric } from "../format.ts";
 import type { SweepData, SweepPoint } from "../html/sweep-data.ts";
 import { enter, keepInAddress } from "./address.ts";
 import { copyableCommand } from "./command-block.ts";
-import { make } from "./dom.ts";
+import { factList, make } from "./dom.ts";
 import { figureOf, type Picker } from "./figures.ts";
 import { type PlaneChoice, planeControls } from "./sweep-controls.ts";
 import { frontsOf, type PlanePoint } from "./sweep-fronts.ts";
@@ -130,16 +130,14 @@ function runOf({ page, command, seed }: SweepPoint): Node[] {
 }
 
 function detailsOf(data: SweepData, point: SweepPoint): Node[] {
-  const rows = (pairs: readonly (readonly [string, string])[], look = "") =>
-    make("dl", { class: look }, ...pairs.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)]));
   const settings = data.axes.map(({ name, levels }, axis) => [name, levels[point.levels[axis] ?? 0] ?? ""] as const);
   const values = data.metrics.map(({ label }, index) => [label, formatValue(data, point, index)] as const);
   return [
     make("h3", {}, "Point"),
-    rows(settings),
+    factList(settings),
     ...point.warnings.map((warning) => make("p", { class: "warning" }, warning)),
     ...runOf(point),
     make("h4", {}, `Means over ${point.seeds} ${point.seeds === 1 ? "seed" : "seeds"}`),
-    rows(values, "values"),
+    factList(values, { class: "values" }),
   ];
 }

@@ -1,48 +1,26 @@
 import { categoryCount } from "./kind-groups.ts";
 
+let current: ReturnType<typeof readTheme> | null = null;
+const dark = window.matchMedia("(prefers-color-scheme: dark)");
+
 /**
  * Colours of the page, from the custom properties of its style sheet: canvases follow the light and the dark theme with
  * it.
  */
-export interface Theme {
-  readonly isDark: boolean;
-  readonly ink: string;
-  readonly muted: string;
-  readonly line: string;
-  readonly surface: string;
-  readonly accent: string;
-  readonly open: string;
-  readonly forwarded: string;
-  readonly refused: string;
-  readonly culled: string;
-  readonly cut: string;
-  /** The colour that highlights differences between two compared runs. */
-  readonly difference: string;
-  /** A sequential colour scale, from low to high. */
-  readonly scale: readonly string[];
-  readonly series: readonly string[];
-}
-
-let current: Theme | null = null;
-const dark = window.matchMedia("(prefers-color-scheme: dark)");
-
-export function theme(): Theme {
+export function theme() {
   current ??= readTheme();
   return current;
 }
 
-export function onThemeChange(listener: () => void, until: AddEventListenerOptions = {}): void {
-  dark.addEventListener(
-    "change",
-    () => {
-      current = null;
-      listener();
-    },
-    until,
-  );
+export function onThemeChange(listener: () => void, until: AddEventListenerOptions): void {
+  const onChange = () => {
+    current = null;
+    listener();
+  };
+  dark.addEventListener("change", onChange, until);
 }
 
-function readTheme(): Theme {
+function readTheme() {
   const style = getComputedStyle(document.documentElement);
   const colour = (name: string) => style.getPropertyValue(`--${name}`).trim();
   return {
@@ -57,7 +35,9 @@ function readTheme(): Theme {
     refused: colour("refused"),
     culled: colour("culled"),
     cut: colour("cut"),
+    /** The colour that highlights differences between two compared runs. */
     difference: colour("difference"),
+    /** A sequential colour scale, from low to high. */
     scale: gradient([1, 2, 3, 4, 5].map((step) => colour(`scale-${step}`))),
     series: Array.from({ length: categoryCount }, (_, index) => colour(`series-${index + 1}`)),
   };

@@ -3,7 +3,7 @@ import { unpackColumns } from "../../../measure/recording/columns.ts";
 import type { RecordingHeader } from "../../../measure/recording/recording.ts";
 import type { RunData } from "../../../report/html/run-data.ts";
 import { copyableCommand } from "../../../report/web/command-block.ts";
-import { button, make } from "../../../report/web/dom.ts";
+import { button, factList, make } from "../../../report/web/dom.ts";
 import { save } from "../../../report/web/downloads.ts";
 import { spreadingUpdate } from "../../../report/web/opening.ts";
 import { RunModel } from "../../../report/web/run-model.ts";
@@ -19,11 +19,8 @@ export function showPlayed(root: HTMLElement, result: PlayResult, signal: AbortS
   const update = spreadingUpdate(model, fault);
   const opening = fault !== undefined && (update?.time ?? -1) < fault ? { time: fault } : (update ?? {});
   startViewer(root, [model], { embedded: { signal, opening } });
-  const rows = result.rows.flatMap(([label, text]) => [
-    make("dt", {}, label),
-    make("dd", {}, text.replaceAll("`", "")),
-  ]);
-  root.querySelector(".panels")?.before(make("dl", { class: "settings summary" }, ...rows));
+  const rows = result.rows.map(([label, text]) => [label, text.replaceAll("`", "")] as const);
+  root.querySelector(".panels")?.before(factList(rows, { class: "settings summary" }));
 }
 
 /** Saves what `content` gives at the time of the click, under the name in the button's label. */
