@@ -131,12 +131,6 @@ const ofWindow = /^(?:version|duration|warmup|stop|measure)\b/;
 
 /** The scenario of one point for each combination of the matching settings. */
 function kindsOfPoints({ sweep, settingsAt, scenarioAt }: Plan["study"], pattern: RegExp): Scenario[] {
-  const firsts = new Map<string, number>();
-  for (const point of sweep.points.keys()) {
-    const kind = settingsAt(point)
-      .filter((setting) => pattern.test(setting))
-      .join();
-    firsts.getOrInsert(kind, point);
-  }
-  return [...firsts.values()].map(scenarioAt);
+  const kindOf = (point: number) => String(settingsAt(point).filter((setting) => pattern.test(setting)));
+  return [...Map.groupBy(sweep.points.keys(), kindOf).values()].map(([first]) => scenarioAt(assertDefined(first)));
 }

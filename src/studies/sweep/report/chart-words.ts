@@ -16,6 +16,11 @@ export function sweepHeading({ sweep }: SweepStatistics, shows: string): string 
   return `${shortened(sweep.name, 82 - what.length)}: ${what}`;
 }
 
+/** The title of a chart of `y` against `x`. What follows a comma in a metric's label goes into brackets. */
+export function againstTitle(y: string, x: string): string {
+  return `${y.replace(/, (.*)/, " ($1)")} against ${x}`;
+}
+
 /** A line on the conditions, and one with the remarks and what did not finish. */
 export function sweepNotes(statistics: SweepAnalysis, remarks: readonly (string | null)[]): string[] {
   const { seeds, subject = null } = statistics.sweep;

@@ -1,3 +1,4 @@
+import { assertDefined } from "../../../kernel/assert.ts";
 import { usualThreshold } from "../../../measure/stats/significance.ts";
 import { lossesAmong, meanOfMetric } from "../../../report/compare/delivery-gap.ts";
 import { metricNamed } from "../../../report/metric-named.ts";
@@ -55,14 +56,10 @@ export function choicesIn(axes: readonly Axis[], points: readonly PointStatistic
 
 /** Groups points by their levels on some axes, sorted by those levels. */
 export function groupsSharing(points: readonly PointStatistics[], isShared: (axis: number) => boolean) {
-  const groups = new Map<string, { levels: Choices["levels"]; points: PointStatistics[] }>();
-  for (const point of points) {
-    const levels = point.levels.map((level, axis) => (isShared(axis) ? level : null));
-    const group = groups.get(levels.join());
-    if (group === undefined) groups.set(levels.join(), { levels, points: [point] });
-    else group.points.push(point);
-  }
-  return [...groups.values()].sort((a, b) => levelOrder(a.levels, b.levels));
+  const sharedBy = ({ levels }: PointStatistics) => levels.map((level, axis) => (isShared(axis) ? level : null));
+  return [...Map.groupBy(points, (point) => sharedBy(point).join()).values()]
+    .map((group) => ({ levels: sharedBy(assertDefined(group[0])), points: group }))
+    .sort((a, b) => levelOrder(a.levels, b.levels));
 }
 
 export function levelOrder(a: Choices["levels"], b: Choices["levels"]): number {

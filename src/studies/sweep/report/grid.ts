@@ -23,13 +23,7 @@ export function isGrid({ axes, points }: Grid): boolean {
  */
 export function linesAlong({ axes, points }: Grid, axis: number): number[][] {
   if (!isGrid({ axes, points })) return [];
-  const lines = new Map<string, number[]>();
-  for (const [point, levels] of points.entries()) {
-    const others = levels.toSpliced(axis, 1).join();
-    const line = lines.get(others);
-    if (line === undefined) lines.set(others, [point]);
-    else line.push(point);
-  }
+  const lines = Map.groupBy(points.keys(), (point) => points[point]?.toSpliced(axis, 1).join());
   const level = (point: number) => points[point]?.[axis] ?? 0;
   return [...lines.values()].map((line) => line.sort((a, b) => level(a) - level(b)));
 }

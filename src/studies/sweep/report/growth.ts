@@ -1,5 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
-import { mean, sum } from "../../../kernel/sum.ts";
+import { mean, meanBy, sum } from "../../../kernel/sum.ts";
 import { studentT975 } from "../../../measure/stats/statistics.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { linesAlong } from "./grid.ts";
@@ -68,8 +68,8 @@ export function fitPowerLaw(sample: readonly { readonly x: number; readonly cost
   const logs = sample.map(({ x, cost }) => ({ x: Math.log(x), y: Math.log(cost) }));
   const places = [...new Set(logs.map(({ x }) => x))].sort((a, b) => a - b);
   if (places.length < 3) return null;
-  const meanX = mean(logs.map(({ x }) => x));
-  const meanY = mean(logs.map(({ y }) => y));
+  const meanX = meanBy(logs, ({ x }) => x);
+  const meanY = meanBy(logs, ({ y }) => y);
   const sxx = sum(logs.map(({ x }) => (x - meanX) * (x - meanX)));
   const sxy = sum(logs.map(({ x, y }) => (x - meanX) * (y - meanY)));
   const syy = sum(logs.map(({ y }) => (y - meanY) * (y - meanY)));
@@ -80,19 +80,14 @@ export function fitPowerLaw(sample: readonly { readonly x: number; readonly cost
   const half = studentT975(freedom) * Math.sqrt(rest / freedom / sxx);
   const means = places.map((place) => mean(logs.filter(({ x }) => x === place).map(({ y }) => y)));
   const isFlat = sample.every(({ cost }) => cost === assertDefined(sample[0]).cost);
+  const stepIn = (values: number[], index: number) => assertDefined(values[index + 1]) - assertDefined(values[index]);
   return {
     count: logs.length,
     factor: Number(Math.exp(meanY - exponent * meanX).toPrecision(6)),
     exponent: rounded(exponent),
     interval: [rounded(exponent - half), rounded(exponent + half)],
     r2: isFlat ? null : rounded(1 - rest / syy),
-    between: places
-      .slice(1)
-      .map((place, index) =>
-        rounded(
-          (assertDefined(means[index + 1]) - assertDefined(means[index])) / (place - assertDefined(places[index])),
-        ),
-      ),
+    between: places.slice(1).map((_, index) => rounded(stepIn(means, index) / stepIn(places, index))),
   };
 }
 
