@@ -91,11 +91,8 @@ async function search(
   const onFailure: TuningMeans["onFailure"] = (error, settings, seed) => {
     if (error instanceof UserError || code !== exitCode.ok) return;
     progress.clear();
-    code = reportFailure(
-      error,
-      { what: [...settings, `seed ${seed}`].join(", "), command: plan.commandFor(settings, [seed]) },
-      io,
-    );
+    const what = [...settings, `seed ${seed}`].join(", ");
+    code = reportFailure(error, { what, command: plan.commandFor(settings, [seed]) }, io);
   };
   try {
     const { tick, onRun } = progress;

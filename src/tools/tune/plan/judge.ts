@@ -5,7 +5,7 @@ import type { SweepRun } from "../../../studies/sweep/report/sweep.ts";
 import type { Assessment, Levels, SearchStage } from "../search/problem.ts";
 import { type CandidateRun, finishedAmong } from "./candidate-runs.ts";
 import type { TuningPlan } from "./plan.ts";
-import { far, type Judged, judgeExpectations, meanIn } from "./requirements.ts";
+import { far, type Judged, judgeExpectations, meanIn, refuted } from "./requirements.ts";
 import { judgeHealth, judgeKeys, judgeSafeguards } from "./safeguards.ts";
 
 /** A candidate's runs so far in a stage, in the order of its seeds. */
@@ -25,7 +25,7 @@ export function judgeCandidate(
   const all = runsOf(stage, levels);
   const failed = all.find((run) => "failure" in run);
   if (failed !== undefined) {
-    const requirement = unmet("run", `${failed.failure} (seed ${failed.seed})`, 3 * far);
+    const requirement = refuted("run", `${failed.failure} (seed ${failed.seed})`, 3 * far);
     return { costs: null, meets: false, excess: requirement.excess, isRefuted: true, requirements: [requirement] };
   }
   const runs = finishedAmong(all);
@@ -63,11 +63,7 @@ function lackOf({ metric: { name } }: Objective, runs: readonly SweepRun[]): Jud
   const run = runs.find((one) => (one.metrics[name] ?? null) === null || isCensored(one, name));
   if (run === undefined) return [];
   const finding = isCensored(run, name) ? "not over when the run ended" : "no value";
-  return [{ ...unmet(name, `${finding} (seed ${run.seed}), so it cannot be ranked`, far), isUnranked: true }];
-}
-
-function unmet(subject: string, finding: string, excess: number): Judged {
-  return { subject, met: false, finding, excess, isRefuted: true };
+  return [{ ...refuted(name, `${finding} (seed ${run.seed}), so it cannot be ranked`, far), isUnranked: true }];
 }
 
 function lostIn(runs: readonly SweepRun[]): number {

@@ -28,6 +28,11 @@ export interface Judged extends Requirement {
 /** The `excess` of what has no measure: far within a limit, or far beyond it. */
 export const far = 2;
 
+/** A requirement that is not met, whatever the other seeds give. */
+export function refuted(subject: string, finding: string, excess: number): Judged {
+  return { subject, met: false, finding, excess, isRefuted: true };
+}
+
 export interface Judging {
   /** Seeds that are still to run. */
   readonly missing: number;

@@ -31,16 +31,12 @@ import { judgeCandidate, type RunsOf } from "./judge.ts";
 import type { TuningPlan } from "./plan.ts";
 import { meanIn } from "./requirements.ts";
 
-/** A candidate that was skipped before its first run. */
-export interface Unrun extends Omit<SkippedCandidate, "settings"> {
-  readonly levels: Levels;
-}
-
+/** `unrun`: the candidates that were skipped before their first run. */
 export function tuningResult(
   plan: TuningPlan,
   searched: Searched,
   runsOf: RunsOf,
-  unrun: readonly Unrun[],
+  unrun: readonly SkippedCandidate[],
 ): TuningResult {
   const { scenario, space, objectives, seeds, budget } = plan;
   const { race, finalists, nearest } = searched;
@@ -92,10 +88,7 @@ export function tuningResult(
       safeguards: safeguardsAgainst(one, plan, runsOf),
       means: one.search.costs === null ? null : meanCosts(one).map((cost, index) => signOf(plan, index) * cost),
     })),
-    skipped: [
-      ...unrun.map(({ levels, kind, reason }) => ({ settings: space.settingsAt(levels), kind, reason })),
-      ...race.candidates.flatMap(({ levels }) => failureOf(levels, plan, runsOf)),
-    ],
+    skipped: [...unrun, ...race.candidates.flatMap(({ levels }) => failureOf(levels, plan, runsOf))],
   };
   return { ...result, scorecard: withOutcome(tuningScorecard(plan, sides), result) };
 }

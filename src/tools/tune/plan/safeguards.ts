@@ -8,7 +8,7 @@ import { ofAllKinds } from "../../../scenario/metrics/by-key.ts";
 import { isOf } from "../../../scenario/metrics/catalog.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { SweepRun } from "../../../studies/sweep/report/sweep.ts";
-import { far, type Judged, logRatio, meanIn } from "./requirements.ts";
+import { far, type Judged, logRatio, meanIn, refuted } from "./requirements.ts";
 
 // The cheapest cluster says nothing. So a candidate must work, and what `expect` leaves open may not get worse than it is
 // with the present settings.
@@ -137,14 +137,7 @@ export function judgeKeys(scenario: Scenario, runs: readonly SweepRun[], usual: 
     .filter(
       ({ metric }) => isGuarded(metric) && !expect.some((limit) => isGeneral(limit) && isLimitOn(metric, limit.metric)),
     )
-    .map(({ metric, words }) => ({
-      subject: metric,
-      met: false,
-      finding: words,
-      excess: far,
-      isRefuted: true,
-      isImplied: true,
-    }));
+    .map(({ metric, words }) => ({ ...refuted(metric, words, far), isImplied: true }));
 }
 
 /** Whoever allows fewer publishers or kinds allows the loss of their keys too. */

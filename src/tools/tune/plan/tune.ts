@@ -3,13 +3,13 @@ import { memoryShortfall } from "../../../runner/memory/memory-shortfall.ts";
 import { isOf } from "../../../scenario/metrics/catalog.ts";
 import { suggestion } from "../../../scenario/nearest-name.ts";
 import type { SweepRun } from "../../../studies/sweep/report/sweep.ts";
-import type { TuningResult } from "../report/result.ts";
+import type { SkippedCandidate, TuningResult } from "../report/result.ts";
 import type { Problem } from "../search/problem.ts";
 import { searchSettings } from "../search/search.ts";
 import { CandidateRuns, finishedAmong, type TuningMeans } from "./candidate-runs.ts";
 import { judgeCandidate, type RunsOf } from "./judge.ts";
 import type { TuningPlan } from "./plan.ts";
-import { tuningResult, type Unrun } from "./result.ts";
+import { tuningResult } from "./result.ts";
 import { mistakeAt } from "./space.ts";
 
 /**
@@ -20,7 +20,7 @@ export async function tuneScenario(plan: TuningPlan, means: TuningMeans): Promis
   const { space, seeds, objectives, budget } = plan;
   const runs = new CandidateRuns(plan, means);
   const runsOf: RunsOf = (stage, levels) => runs.of(stage, levels);
-  const unrun: Unrun[] = [];
+  const unrun: SkippedCandidate[] = [];
   let isFirst = true;
   const problem: Problem = {
     axes: space.axes.map(({ values, isOrdered, present }) => ({ size: values.length, isOrdered, present })),
@@ -30,7 +30,8 @@ export async function tuneScenario(plan: TuningPlan, means: TuningMeans): Promis
     isValid(levels) {
       const mistake = mistakeAt(levels, space.scenarioAt);
       const reason = mistake ?? (means.skipsTooLarge ? memoryShortfall(space.scenarioAt(levels)) : null);
-      if (reason !== null) unrun.push({ levels, reason, kind: mistake === null ? "abandoned" : "invalid" });
+      const kind = mistake === null ? "abandoned" : "invalid";
+      if (reason !== null) unrun.push({ settings: space.settingsAt(levels), kind, reason });
       return reason === null;
     },
     async assess(stage, requests) {

@@ -171,11 +171,8 @@ function parentsAmong(candidates: readonly Candidate[], standings: Standings): C
 function improvement(front: Standings["front"], costs: readonly Prediction[]): number {
   if (front.length === 0) return 1;
   const deviation = Math.max(...costs.map(({ deviation }) => deviation));
-  const z =
-    leadOver(
-      front,
-      costs.map(({ mean }) => mean),
-    ) / deviation;
+  const means = costs.map(({ mean }) => mean);
+  const z = leadOver(front, means) / deviation;
   // z Φ(z) + φ(z), in a form that is as near to it as the models are to the truth, and stays positive.
   return deviation * (Math.max(z, 0) + 0.4 * decay(1.25 * Math.abs(z) + 0.3 * z * z));
 }

@@ -18,10 +18,8 @@ export function leaders(race: Race): Candidate[] {
     const [first = 0, second = 0] = meanCosts(candidate);
     return [first, second] as const;
   };
-  const front = paretoFront(
-    race.candidates.filter((candidate) => race.holds(candidate)),
-    costsOf,
-  );
+  const holding = race.candidates.filter((candidate) => race.holds(candidate));
+  const front = paretoFront(holding, costsOf);
   return front.filter((one, index) => index === 0 || costsOf(one)[0] !== costsOf(assertDefined(front[index - 1]))[0]);
 }
 
@@ -45,31 +43,20 @@ export class Standings {
   /** What its objectives will come to on all seeds, `hope` standard errors better. Less is better. */
   scores(candidate: Candidate, hope = 0): number[] {
     const errors = this.#errorsAt(candidate.search.seeds);
-    return this.#scaled(meanCosts(candidate)).map((score, objective) => {
+    const costs = meanCosts(candidate);
+    return this.#scales.map((scale, objective) => {
       const { bias, deviation } = assertDefined(errors[objective]);
-      return score - bias - hope * deviation;
+      return scale(assertDefined(costs[objective])) - bias - hope * deviation;
     });
-  }
-
-  #scaled(costs: readonly number[]): number[] {
-    return this.#scales.map((scale, objective) => scale(assertDefined(costs[objective])));
   }
 
   /** All candidates have the same seeds, so those that ran them all show how the first few mislead. */
   #errorsAt(seeds: number): readonly SeedError[] {
-    const known = this.#errors.get(seeds);
-    if (known !== undefined) return known;
-    const race = this.#race;
-    const complete = race.candidates.filter((one) => race.isComplete(one) && one.search.costs !== null);
-    const errors = this.#scales.map((scale, objective) =>
-      seedError(
-        complete.map(({ search }) => assertDefined(search.costs?.[objective])),
-        seeds,
-        scale,
-      ),
-    );
-    this.#errors.set(seeds, errors);
-    return errors;
+    return this.#errors.getOrInsertComputed(seeds, () => {
+      const race = this.#race;
+      const complete = race.candidates.filter((one) => race.isComplete(one) && one.search.costs !== null);
+      return this.#scales.map((scale, objective) => seedError(costsAmong(complete, objective), seeds, scale));
+    });
   }
 }
 
@@ -104,9 +91,14 @@ function seedError(samples: readonly (readonly number[])[], seeds: number, scale
   return { bias, deviation: Math.sqrt(populationVariance(errors) + independent / errors.length) };
 }
 
+/** For each candidate, one objective seed by seed. */
+function costsAmong(ranked: readonly Candidate[], objective: number): (readonly number[])[] {
+  return ranked.map(({ search }) => assertDefined(search.costs?.[objective]));
+}
+
 /** Logarithmic where the costs allow it, and in standard deviations among the candidates. */
 function scaleOf(ranked: readonly Candidate[], objective: number): (cost: number) => number {
-  const costs = ranked.map(({ search }) => assertDefined(search.costs?.[objective]));
+  const costs = costsAmong(ranked, objective);
   const sign = [1, -1].find((sign) => costs.every((some) => some.every((cost) => sign * cost > 0)));
   const bend = (cost: number) => (sign === undefined ? cost : sign * logarithm(sign * cost));
   const deviation = Math.sqrt(populationVariance(costs.map((some) => bend(mean(some))))) || 1;
