@@ -1,48 +1,31 @@
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { launchChromium } from "../../../scripts/chromium.mjs";
+import type { Page } from "playwright-core";
+import { describe, expect, test } from "vitest";
 import { formatBytes, formatPercent } from "../../../src/kernel/units.ts";
 import type { Report } from "../../../src/report/run/report.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";
+import { lacksTool } from "../../machine.ts";
+import { useChromium, violationsOn } from "./chromium.ts";
 import { isTrueInFirefox } from "./firefox.ts";
 import { smallScenario } from "./support.ts";
 
-/** Debian's packages `chromium` and `firefox-esr`; without them these tests are skipped, but not in CI. */
-const chromiumPath = "/usr/bin/chromium";
-const isMissing = !existsSync(chromiumPath) && process.env.CI !== "true";
-
-let browser: Browser;
-const problems: string[] = [];
-
-beforeAll(async () => {
-  if (!isMissing) browser = await launchChromium();
-});
-afterEach(() => Promise.all(browser?.contexts().map((context) => context.close()) ?? []));
-afterAll(() => browser?.close());
+const { newPage, problems } = useChromium();
 
 async function open(file: string, hash = ""): Promise<Page> {
   problems.length = 0;
-  const page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
-  page.on("console", (message) => problems.push(message.text()));
-  page.on("pageerror", (error) => problems.push(String(error)));
-  page.on("dialog", (dialog) => problems.push(`dialog ${dialog.message()}`));
-  page.on("request", (request) => {
-    if (!/^(file|data|blob):/.test(request.url())) problems.push(`request to ${request.url()}`);
-  });
+  const page = await newPage(1400, 900);
   await page.goto(`file://${file}${hash}`);
   await page.locator(".strip, .plane .plot canvas").first().waitFor();
   return page;
 }
 
-async function reportOf(text: string, name: string): Promise<{ page: string; report: Report }> {
+async function reportOf(text = smallScenario): Promise<{ page: string; report: Report }> {
   const folder = folderWith({ "small.yaml": text });
   const { code, err } = await gossipsim(folder, ["run", "small.yaml", "--out", "."]);
   expect({ code, err }).toMatchObject({ code: 0 });
-  const report = JSON.parse(readFileSync(join(folder, name, "report.json"), "utf8")) as Report;
-  return { page: join(folder, name, "report.html"), report };
+  const report = JSON.parse(readFileSync(join(folder, "small", "report.json"), "utf8")) as Report;
+  return { page: join(folder, "small", "report.html"), report };
 }
 
 /** Clicks the first place of the picture over which the page says that. */
@@ -83,9 +66,9 @@ const placeOfPoint = `(() => {
 const shownValue = (page: Page, term: string) =>
   page.locator(`.inspector dt:text-is("${term}") + dd`).first().textContent();
 
-describe.skipIf(isMissing)("the interactive report in Chromium", () => {
+describe.skipIf(lacksTool("chromium"))("the interactive report in Chromium", () => {
   test("opens from a file without requests, and shows the report's values for times, nodes and keys", async () => {
-    const { page: file, report } = await reportOf(smallScenario, "small");
+    const { page: file, report } = await reportOf();
     const page = await open(file);
     const run = report.runs[0];
     // It opens on the scenario's own key, as that spreads.
@@ -175,7 +158,7 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
   });
 
   test("shows the same state when seeking forwards and backwards", async () => {
-    const { page: file } = await reportOf(smallScenario, "small");
+    const { page: file } = await reportOf();
     const pictureAt = async (page: Page, times: readonly string[]) => {
       for (const time of times) {
         await page.evaluate(`location.replace("#t=${time}")`);
@@ -193,8 +176,7 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
   });
 
   test("goes to a new address although it writes its own at the same moment", async () => {
-    const { page: file } = await reportOf(smallScenario, "small");
-    const page = await open(file);
+    const page = await open((await reportOf()).page);
     await page.evaluate(`location.replace("#t=3.2s"); history.replaceState(null, "", "#t=1s")`);
     await expect.poll(() => page.locator(".clock").inputValue()).toBe("3.200 s");
     await expect.poll(() => page.url()).toContain("#t=3200ms");
@@ -203,7 +185,6 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
   test("shows a node, a connection or a failed link on a click", async () => {
     const { page: file } = await reportOf(
       smallScenario.replace("{ partition: [[west], [east]], at", "{ linkDown: { between: [west, east] }, at"),
-      "small",
     );
     const page = await open(file, "#t=3.3s");
     expect(Number(await page.locator(".phase-cut .value").textContent())).toBeGreaterThan(0);
@@ -219,7 +200,7 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
 
   test("shows each thing once", async () => {
     const titlesOf = async (text: string) => {
-      const page = await open((await reportOf(text, "small")).page);
+      const page = await open((await reportOf(text)).page);
       expect(await page.locator(".panel:visible, [data-figure=topology]").count()).toBe(0);
       // The recording also holds updates that the scorecard does not count.
       expect(await page.locator(".inspector").textContent()).not.toMatch(/update\d+ of/);
@@ -238,7 +219,7 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
   });
 
   test("draws every chart, and shows pictures on paper and without scripts instead", async () => {
-    const { page: file } = await reportOf(smallScenario, "small");
+    const { page: file } = await reportOf();
     const page = await open(file);
     // Whoever takes a picture of a page or prints it does so when it has loaded.
     await page.reload({ waitUntil: "load" });
@@ -253,11 +234,9 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
     await page.emulateMedia({ media: "print" });
     expect(await isVisible(page)).toEqual([true, false]);
 
-    const context = await browser.newContext({ javaScriptEnabled: false });
-    const still = await context.newPage();
+    const still = await newPage(1280, 720, { javaScriptEnabled: false });
     await still.goto(`file://${file}`);
     expect(await isVisible(still)).toEqual([true, false]);
-    await context.close();
   });
 
   test("escapes hostile names", async () => {
@@ -267,7 +246,7 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
       .replace('key: "hello:1"', `key: '${name}:1'`)
       .replaceAll("name: west", `name: '${name}'`)
       .replaceAll("[[west]", `[['${name}']`);
-    const { page: file } = await reportOf(text, "small");
+    const { page: file } = await reportOf(text);
     const page = await open(file, `#t=2.9s&key=${encodeURIComponent(`${name}:1`)}`);
     expect(await page.locator(".question").textContent()).toBe(name);
     expect(await page.locator(".inspector h3 code").textContent()).toBe(`${name}:1`);
@@ -276,34 +255,19 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
   });
 
   test("has no serious accessibility issues in axe, in the light and dark themes", async () => {
-    const { page: file } = await reportOf(smallScenario, "small");
-    const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
+    const { page: file } = await reportOf();
     for (const colorScheme of ["light", "dark"] as const) {
-      const context = await browser.newContext({ colorScheme, bypassCSP: true });
-      const page = await context.newPage();
+      const page = await newPage(1280, 720, { colorScheme, bypassCSP: true });
       await page.goto(`file://${file}`);
       await page.locator(".strip").waitFor();
-      await page.evaluate(axe);
-      const found = await page.evaluate("axe.run()");
-      const { violations } = found as { violations: { id: string; impact: string }[] };
-      expect(
-        violations.filter(({ impact }) => impact === "serious" || impact === "critical").map(({ id }) => id),
-      ).toEqual([]);
-      await context.close();
+      const violations = await violationsOn(page);
+      expect(violations.filter(({ impact }) => impact === "serious" || impact === "critical")).toEqual([]);
     }
   });
 
   test("compares two runs side by side, starting at their first difference", async () => {
     const folder = folderWith({ "small.yaml": smallScenario });
-    await gossipsim(folder, [
-      "compare",
-      "small.yaml",
-      "--set",
-      "protocol.batchDelay=10ms",
-      "--out",
-      ".",
-      "--no-charts",
-    ]);
+    await gossipsim(folder, "compare small.yaml --set protocol.batchDelay=10ms --out . --no-charts".split(" "));
     const [report = ""] = readdirSync(folder).filter((name) => name.startsWith("small-vs-"));
     const page = await open(join(folder, report, "report.html"));
     expect(await page.locator(".stage canvas").count()).toBe(2);
@@ -340,16 +304,10 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
   });
 });
 
-const firefoxPath = "/usr/bin/firefox-esr";
-
-test.skipIf(!existsSync(firefoxPath) && process.env.CI !== "true")(
-  "Firefox shows the interactive part as well",
-  async () => {
-    const { page: file } = await reportOf(smallScenario, "small");
-    const expression = `document.querySelectorAll(".panel canvas").length > 5
-      && document.querySelector(".inspector").textContent.includes("of 6 nodes so far, 6 in total")
-      && document.querySelector("#viewer > .warning") === null`;
-    const shown = await isTrueInFirefox(firefoxPath, { profile: folderWith(), address: `file://${file}`, expression });
-    expect(shown).toBe(true);
-  },
-);
+test.skipIf(lacksTool("firefox-esr"))("Firefox shows the interactive part as well", async () => {
+  const address = `file://${(await reportOf()).page}`;
+  const expression = `document.querySelectorAll(".panel canvas").length > 5
+    && document.querySelector(".inspector").textContent.includes("of 6 nodes so far, 6 in total")
+    && document.querySelector("#viewer > .warning") === null`;
+  expect(await isTrueInFirefox("firefox-esr", { profile: folderWith(), address, expression })).toBe(true);
+});

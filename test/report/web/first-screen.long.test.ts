@@ -1,10 +1,8 @@
 import { readdirSync } from "node:fs";
-import { join } from "node:path";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { launchChromium } from "../../../scripts/chromium.mjs";
-import { folderWith, gossipsim } from "../../cli/support.ts";
+import type { Page } from "playwright-core";
+import { beforeEach, describe, expect, test } from "vitest";
 import { lacksTool } from "../../machine.ts";
+import { useChromium, writtenReport } from "./chromium.ts";
 
 const long = (name: string) => `${name}-with-a-name-that-goes-on-and-on`;
 
@@ -38,20 +36,15 @@ expect: { dissemination.t99.p50: { max: 1 ms } }`,
 };
 
 describe.skipIf(lacksTool("chromium"))("at 1400 × 900", () => {
-  let browser: Browser;
+  const { newPage } = useChromium();
   let page: Page;
-  beforeAll(async () => {
-    browser = await launchChromium();
-    page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
+  beforeEach(async () => {
+    page = await newPage(1400, 900);
   });
-  afterAll(() => browser.close());
 
   async function open(text: string, command: string, ...flags: string[]): Promise<string> {
-    const cwd = folderWith({ "s.yaml": `version: 2\n${text}\n` });
-    const { code, err } = await gossipsim(cwd, [command, "s.yaml", "--format", "svg", ...flags]);
-    expect(code, err).toBeLessThan(2);
-    const out = join(cwd, "reports", readdirSync(join(cwd, "reports")).find((name) => !name.startsWith("."))!);
-    await page.goto(`file://${out}/report.html`);
+    const { out, address } = await writtenReport(text, command, "--format", "svg", ...flags);
+    await page.goto(address);
     await page.locator(".chart canvas").first().waitFor();
     return out;
   }
@@ -79,7 +72,8 @@ describe.skipIf(lacksTool("chromium"))("at 1400 × 900", () => {
   test.each(Object.entries(scenarios))("a run's page shows table, curve and replay: %s", async (_, text) => {
     const out = await open(text, "run");
     const curve = !text.includes("workload") ? "membership" : text.includes("faults") ? "updates" : "dissemination";
-    const boxOf = async (selector: string) => (await page.locator(selector).first().boundingBox())!;
+    const first = (selector: string) => page.locator(selector).first();
+    const boxOf = async (selector: string) => (await first(selector).boundingBox())!;
     for (const selector of [".scorecard table", `[data-figure=${curve}] .plot`, ".play", ".stage", ".strip"]) {
       const { x, y, width, height } = await boxOf(selector);
       expect(x + width, selector).toBeLessThanOrEqual(1400);
@@ -90,18 +84,12 @@ describe.skipIf(lacksTool("chromium"))("at 1400 × 900", () => {
     // The slider sticks to the bottom of the window, where it could cover the nodes.
     expect(stage.y + stage.height).toBeLessThanOrEqual((await boxOf(".dock")).y);
     for (const selector of ["html", ".scorecard .scroll"])
-      expect(
-        await page
-          .locator(selector)
-          .first()
-          .evaluate((one) => one.scrollWidth - one.clientWidth),
-      ).toBe(0);
+      expect(await first(selector).evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
     await expectNoCollisions(out);
   });
 
   test.each(Object.entries(scenarios))("at 1280 × 900, it has no backticks and whole buttons: %s", async (_, text) => {
     await page.setViewportSize({ width: 1280, height: 900 });
-    onTestFinished(() => page.setViewportSize({ width: 1400, height: 900 }));
     await open(text, "run", "--no-charts");
     expect(await page.locator("main").innerText()).not.toContain("`");
     await page.locator(".inspector h3").first().waitFor();
@@ -114,24 +102,13 @@ describe.skipIf(lacksTool("chromium"))("at 1400 × 900", () => {
   });
 
   test("a comparison of four sides shows their ratios, and no verdict on each pair", async () => {
-    const out = await open(
-      scenarios.healthy,
-      "compare",
-      "--vary",
-      "protocol.batchDelay=80ms,40ms,20ms,1ms",
-      "--seeds",
-      "5",
-    );
+    const delays = "protocol.batchDelay=80ms,40ms,20ms,1ms";
+    const out = await open(scenarios.healthy, "compare", "--vary", delays, "--seeds", "5");
     expect(await page.locator(".scorecard tr:has-text('update time') .ratio").count()).toBe(3);
     expect(await page.locator("main").innerText()).toMatch(/^[^`]*no membership gossip[^`]*$/);
     expect((await page.locator(".alternative > summary").allTextContents()).join()).not.toMatch(/best|better/);
-    expect(await page.locator(".curve-legend li").allTextContents()).toEqual([
-      "batch delay:",
-      "80 ms",
-      "40 ms",
-      "20 ms",
-      "1 ms",
-    ]);
+    const legend = await page.locator(".curve-legend li").allTextContents();
+    expect(legend).toEqual(["batch delay:", "80 ms", "40 ms", "20 ms", "1 ms"]);
     const pixels = () => page.locator("[data-figure=bytes] .plot canvas").evaluate((canvas) => canvas.toDataURL());
     const withAll = await pixels();
     await page.locator(".curve-legend button").first().click();

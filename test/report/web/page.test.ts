@@ -6,6 +6,7 @@ import { packData, renderPage } from "../../../src/report/html/page.ts";
 import { addressOfView, viewOfAddress } from "../../../src/report/web/address.ts";
 import { clockText, parseTime, ticksOf } from "../../../src/report/web/clock-text.ts";
 import { layoutNodes } from "../../../src/report/web/layout.ts";
+import { frontsOf } from "../../../src/report/web/sweep-fronts.ts";
 import fc from "../../property.ts";
 
 describe("markup", () => {
@@ -70,11 +71,7 @@ test.each([
   [13, 15],
   [40, 1],
 ])("%i sites of %i nodes fit into the picture, and do not overlap", (sites, nodes) => {
-  const {
-    x,
-    y,
-    sites: circles,
-  } = layoutNodes({
+  const layout = layoutNodes({
     width: 900,
     height: 560,
     siteNames: Array.from({ length: sites }, (_, site) => `s${site}`),
@@ -82,6 +79,7 @@ test.each([
     siteY: Array.from({ length: sites }, (_, site) => (site * 104_729) % 103),
     nodeSite: Array.from({ length: sites * nodes }, (_, node) => node % sites),
   });
+  const { x, y, sites: circles } = layout;
   for (let node = 1; node < x.length; node++) {
     expect(x[node]).toBeGreaterThan(0);
     expect(x[node]).toBeLessThan(900);
@@ -91,4 +89,14 @@ test.each([
   for (const [index, a] of circles.entries())
     for (const b of circles.slice(index + 1))
       expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(0.9 * (a.radius + b.radius));
+});
+
+test("the page of a sweep marks a Pareto front only if some point is not on it", () => {
+  const point = { mayBeOptimal: true, censored: [], levels: [] };
+  const marked = (...places: number[][]) => {
+    const shown = places.map(([x, y]) => ({ point, x, y }));
+    return frontsOf({ axes: [] } as never, shown as never, { x: 0, y: 1 } as never).flat().length;
+  };
+  expect(marked([1, 2], [2, 1])).toBe(0);
+  expect(marked([1, 2], [2, 1], [3, 3])).toBe(2);
 });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { sum, sumBy } from "../../../src/kernel/sum.ts";
 import { second } from "../../../src/kernel/time.ts";
 import { ArrivalLog } from "../../../src/measure/recording/arrival-log.ts";
 import { packColumns, unpackColumns } from "../../../src/measure/recording/columns.ts";
@@ -36,17 +37,14 @@ describe("a recording", () => {
 
   test("has the same bytes as the report, per node and in total", () => {
     const { total, sentPerNode, byKind } = measurements.bytes;
-    const { sentBytes, ofAll } = { sentBytes: model.column("sentBytes"), ofAll: model.totalByFrame };
-    expect(ofAll.reduce((sum, one) => sum + one, 0)).toBe(total);
-    expect(
-      nodes.map((node) => sentBytes.filter((_, place) => place % 6 === node - 1).reduce((a, b) => a + b, 0)),
-    ).toEqual(sentPerNode);
-    const messages = Object.values(byKind).reduce((sum, kind) => sum + kind.messages, 0);
-    expect(model.column("pairMessages").reduce((a, b) => a + b, 0)).toBe(messages);
+    const sentBy = (node: number) => sum(model.column("sentBytes").filter((_, place) => place % 6 === node - 1));
+    expect(sum(model.totalByFrame)).toBe(total);
+    expect(nodes.map(sentBy)).toEqual(sentPerNode);
+    expect(sum(model.column("pairMessages"))).toBe(sumBy(Object.values(byKind), ({ messages }) => messages));
   });
 
   test("knows when membership was complete, lost and regained", () => {
-    const known = (time: number) => nodes.reduce((sum, node) => sum + model.knownBy(node, time), 0);
+    const known = (time: number) => sumBy(nodes, (node) => model.knownBy(node, time));
     const { time, changes } = measurements.membership;
     expect(time).not.toBeNull();
     expect([known((time ?? 0) - 1) < 36, known(time ?? 0)]).toEqual([true, 36]);

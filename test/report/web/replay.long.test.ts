@@ -1,10 +1,9 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Browser, Locator, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { launchChromium } from "../../../scripts/chromium.mjs";
-import { folderWith, gossipsim } from "../../cli/support.ts";
+import type { Locator, Page } from "playwright-core";
+import { describe, expect, test } from "vitest";
 import { lacksTool } from "../../machine.ts";
+import { useChromium, writtenReport } from "./chromium.ts";
 
 const regions = `duration: 50 s
 nodes: 12
@@ -21,31 +20,16 @@ faults: [${faults}]`;
 const partition = "{ partition: [1-6, rest], at: 20 s, for: 15 s }";
 
 describe.skipIf(lacksTool("chromium"))("a page in use", () => {
-  let browser: Browser;
-  const errors: Error[] = [];
-  beforeAll(async () => {
-    browser = await launchChromium();
-  });
-  afterEach(async () => {
-    await Promise.all(browser.contexts().map((context) => context.close()));
-    expect(errors.splice(0)).toEqual([]);
-  });
-  afterAll(() => browser.close());
+  const { newPage } = useChromium();
 
   async function visit(address: string, width = 1280): Promise<Page> {
-    const page = await browser.newPage({ viewport: { width, height: 800 } });
-    page.on("pageerror", (error) => errors.push(error));
+    const page = await newPage(width, 800);
     await page.goto(address);
     return page;
   }
 
-  async function written(text: string, command: string, ...flags: string[]) {
-    const cwd = folderWith({ "s.yaml": `version: 2\n${text}\n` });
-    const { code, err } = await gossipsim(cwd, [command, "s.yaml", "--no-charts", ...flags]);
-    expect(code, err).toBeLessThan(2);
-    const folder = readdirSync(join(cwd, "reports")).find((name) => !name.includes("."))!;
-    return { cwd, address: `file://${join(cwd, "reports", folder, "report.html")}` };
-  }
+  const written = (text: string, command: string, ...flags: string[]) =>
+    writtenReport(text, command, "--no-charts", ...flags);
 
   async function type(page: Page, label: string, text: string): Promise<void> {
     await page.getByLabel(label, { exact: true }).first().fill(text);

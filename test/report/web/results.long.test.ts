@@ -1,37 +1,25 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { launchChromium } from "../../../scripts/chromium.mjs";
+import type { Page } from "playwright-core";
+import { describe, expect, test } from "vitest";
 import { checkPage } from "../../../src/report/check/page.ts";
 import { renderPage } from "../../../src/report/html/page.ts";
 import { pageTemplate } from "../../../src/runner/files/page-template.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";
+import { lacksTool } from "../../machine.ts";
 import { madeChecks } from "../made-checks.ts";
+import { useChromium, violationsOn } from "./chromium.ts";
 
-const executablePath = "/usr/bin/chromium";
-const isMissing = !existsSync(executablePath) && process.env.CI !== "true";
-const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-
-let browser: Browser;
-beforeAll(async () => {
-  if (!isMissing) browser = await launchChromium();
-});
-afterAll(() => browser?.close());
+const isMissing = lacksTool("chromium");
+const { newPage } = useChromium();
 
 /** Opens every folded part too, and checks that the page runs, fits and is accessible. */
 async function onPhone(file: string): Promise<Page> {
-  const errors: string[] = [];
-  const page = await browser.newPage({ viewport: { width: 390, height: 844 } });
-  page.on("pageerror", (error) => errors.push(String(error)));
+  const page = await newPage(390, 844);
   await page.goto(`file://${file}`);
-  await page.evaluate(axe);
-  const violations = 'axe.run().then(({ violations }) => violations.map(({ id, nodes }) => id + " " + nodes[0].html))';
-  expect(await page.evaluate(violations)).toEqual([]);
+  expect(await violationsOn(page)).toEqual([]);
   await page.evaluate('for (const part of document.querySelectorAll("details")) part.open = true');
   expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
-  expect(errors).toEqual([]);
   return page;
 }
 
@@ -66,14 +54,10 @@ describe.skipIf(isMissing)("at 390 px", () => {
     const folder = folderWith(Object.fromEntries(Object.entries(before).map(([name, all]) => [`${name}.yaml`, all])));
     const check = ["check", ...Object.keys(before).map((name) => `${name}.yaml`)];
     await gossipsim(folder, [...check, "--update"]);
-    for (const [name, all] of Object.entries({
-      slower: text(90, 9) + limit,
-      larger: text(5, 900),
-      faster: text(19, 9),
-    }))
-      writeFileSync(join(folder, `${name}.yaml`), all);
+    const after = { slower: text(90, 9) + limit, larger: text(5, 900), faster: text(19, 9) };
+    for (const [name, all] of Object.entries(after)) writeFileSync(join(folder, `${name}.yaml`), all);
     const { out } = await gossipsim(folder, check);
-    const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+    const page = await newPage(1280, 800);
     await page.goto(`file://${folder}/reports/report.html`);
     const [, replay] = /replay: (.*--set warmup=.*)/.exec(out)!;
     expect(await page.locator(".command").allTextContents()).toContain(`${replay} --open`);
@@ -100,12 +84,9 @@ describe.skipIf(isMissing)("at 390 px", () => {
     for (const name of ["membership", "dissemination", "bytes"])
       await page.locator(`[data-figure=${name}] .plot canvas`).waitFor();
 
-    const errors: Error[] = [];
-    page.on("pageerror", (error) => errors.push(error));
     const entry = legend.first();
     await entry.click();
     expect(await entry.getAttribute("aria-pressed")).toBe("false");
-    expect(errors).toEqual([]);
   });
 });
 
@@ -113,7 +94,7 @@ test.skipIf(isMissing)("the page of a comparison draws each topology, and offers
   const folder = folderWith({ "s.yaml": overlays });
   await gossipsim(folder, ["compare", "s.yaml", "--set-both", "charts.figures=topology"]);
   const out = join(folder, "reports/overlays-compared");
-  const page = await browser.newPage();
+  const page = await newPage();
   await page.goto(`file://${join(out, "report.html")}`);
   const figure = page.locator("[data-figure=topology]");
   for (const name of [/^line: 4 links/, /^ring: 5 links/, /^star: 4 links/])
@@ -142,8 +123,9 @@ charts: { labels: { 2: "<img src=x>" } }
   ])("of %s has points, and offers them and its picture", { timeout: 300_000 }, async (command, written, first) => {
     const folder = folderWith({ "s.yaml": outage });
     await gossipsim(folder, [command, "s.yaml"]);
-    const page = await browser.newPage({ viewport: { width: 1280, height: 4000 } });
-    await page.goto(`file://${join(folder, "reports", written, "report.html")}`);
+    const out = join(folder, "reports", written);
+    const page = await newPage(1280, 4000);
+    await page.goto(`file://${out}/report.html`);
     await page.locator(".chart .plot canvas").last().waitFor();
     for (const more of await page.getByText("More charts").all()) await more.click();
     await expect.poll(() => page.locator(".panel .cursor[hidden]").count()).toBe(0);
@@ -158,10 +140,7 @@ charts: { labels: { 2: "<img src=x>" } }
           page.waitForEvent("download"),
           offer.getByText(name, { exact: true }).click({ delay: 120 }),
         ]);
-        return {
-          path: join(folder, "reports", written, file.suggestedFilename()),
-          bytes: readFileSync(await file.path()),
-        };
+        return { path: join(out, file.suggestedFilename()), bytes: readFileSync(await file.path()) };
       };
       const [csv, png] = [await saved("CSV"), await saved("PNG")];
       expect(`${csv.bytes}`).toMatch(/^figure,series,.*,(?:0\.0*)?[1-9][\d.]*\n/s);

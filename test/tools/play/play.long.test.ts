@@ -1,11 +1,10 @@
 import { mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { launchChromium } from "../../../scripts/chromium.mjs";
+import type { Page } from "playwright-core";
+import { afterEach, describe, expect, test } from "vitest";
 import { folderWith, gossipsim } from "../../cli/support.ts";
 import { lacksTool } from "../../machine.ts";
+import { useChromium, violationsOn } from "../../report/web/chromium.ts";
 
 const small = `name: small # kept
 duration: 8 s
@@ -35,17 +34,9 @@ test("play refuses code, and an --out that would overwrite a scenario", async ()
 });
 
 describe.skipIf(lacksTool("chromium"))("the playground in Chromium", () => {
-  let browser: Browser;
+  const { newPage, problems } = useChromium();
   let page: Page;
-  const problems: string[] = [];
-  beforeAll(async () => {
-    browser = await launchChromium();
-  });
-  afterAll(() => browser.close());
-  afterEach(async () => {
-    await page.close();
-    expect(problems.splice(0)).toEqual([]);
-  });
+  afterEach(() => expect(problems).toEqual([]));
 
   const state = () => page.locator("[data-state]:not([data-state=running])").getAttribute("data-state");
   const field = (label: string) => page.getByLabel(label, { exact: true });
@@ -73,15 +64,12 @@ describe.skipIf(lacksTool("chromium"))("the playground in Chromium", () => {
 
   async function open(folder: string, width = 1400, files = ["s.yaml"]) {
     expect(await gossipsim(folder, ["play", ...files])).toMatchObject({ code: 0, out: "playground.html\n" });
-    page = await browser.newPage({ viewport: { width, height: 900 } });
+    page = await newPage(width, 900);
     page.setDefaultTimeout(200_000);
     // On a busy machine, the page's 30 s limit for an unconfirmed run must not end a small one.
     await page.addInitScript(
       "{ const set = setTimeout; window.setTimeout = (f, ms) => set(f, ms >= 30000 ? 1e6 : ms); }",
     );
-    page.on("console", (message) => problems.push(message.text()));
-    page.on("pageerror", (error) => problems.push(String(error)));
-    page.on("request", (request) => /^(file|data|blob):/.test(request.url()) || problems.push(request.url()));
     await page.goto(`file://${folder}/playground.html`);
     expect(await state()).toBe("done");
   }
@@ -119,12 +107,9 @@ describe.skipIf(lacksTool("chromium"))("the playground in Chromium", () => {
     expect(statSync(join(folder, "playground.html")).size).toBeLessThan(2.5e6);
     await button("Pin result").click();
     // The hub of a star is in the middle.
-    await page.locator(".stage canvas").click({
-      position: await page
-        .locator(".stage canvas")
-        .boundingBox()
-        .then((box) => ({ x: box!.width / 2, y: box!.height / 2 + 7 })),
-    });
+    const picture = page.locator(".stage canvas");
+    const { width, height } = (await picture.boundingBox())!;
+    await picture.click({ position: { x: width / 2, y: height / 2 + 7 } });
     expect(await yaml()).toContain("{ crash: 1, at: 4 s }");
     await expectReproduced(folder);
     expect(await columns()).toEqual(["no faults", "crash 1 at 4 s (incomplete)"]);
@@ -168,12 +153,8 @@ describe.skipIf(lacksTool("chromium"))("the playground in Chromium", () => {
     expect(await seen()).toEqual(sent);
 
     // A pin that does not run here stays, and a large one does not start by itself.
-    await page.goto(
-      `${link}&${new URLSearchParams([
-        ["pin", "nodes: [3"],
-        ["pin", small.replace("8 s", "900 h")],
-      ])}`,
-    );
+    const pins = ["nodes: [3", small.replace("8 s", "900 h")].map((pin) => ["pin", pin]);
+    await page.goto(`${link}&${new URLSearchParams(pins)}`);
     await page.getByText("This is a large run").waitFor();
     expect(await page.locator(".pins .warning").allInnerTexts()).toEqual([
       expect.stringMatching(/^pin 3.*Not run: line 1/s),
@@ -312,8 +293,7 @@ workload: [{ key: a-key-with-a-name-that-goes-on-and-on, size: 50 B, from: 2, ev
     expect(await button("unpin").count()).toBe(1);
     await expectReproduced(folder);
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
-    await page.evaluate(readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8"));
-    expect(await page.evaluate("axe.run().then((r) => r.violations.map((v) => v.id + v.nodes[0].html))")).toEqual([]);
+    expect(await violationsOn(page)).toEqual([]);
   });
 
   test("a link runs no code, injects no markup and starts no huge run; a change cancels a run", async () => {
