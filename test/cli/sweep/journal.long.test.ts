@@ -19,17 +19,24 @@ const entry = (key: string): JournalEntry => ({
   metrics: Object.fromEntries(metrics.map(({ name }, index) => [name, index % 7 === 0 ? null : index / 3])),
 });
 
+const openReader = (path: string) => JournalReader.open(path, "x.journal", sweepFormat);
+const openWriter = (path: string) => JournalWriter.open(path, "x.journal", sweepFormat);
+
+async function append(path: string, ...keys: string[]): Promise<void> {
+  const writer = await openWriter(path);
+  await Promise.all(keys.map((key) => writer.append(entry(key))));
+  await writer.close();
+}
+
 /** A journal with these runs. */
 async function journalWith(...keys: string[]): Promise<string> {
   const path = join(folderWith(), "deep/x.journal");
-  const writer = await JournalWriter.open(path, "x.journal", sweepFormat);
-  await Promise.all(keys.map((key) => writer.append(entry(key))));
-  await writer.close();
+  await append(path, ...keys);
   return path;
 }
 
 async function read(path: string): Promise<JournalReader> {
-  const reader = await JournalReader.open(path, "x.journal", sweepFormat);
+  const reader = await openReader(path);
   await reader!.close();
   return reader!;
 }
@@ -39,7 +46,7 @@ const keysIn = (reader: JournalReader, keys: readonly string[]) => keys.filter((
 describe("a journal", () => {
   test("returns exactly what was written", async () => {
     const path = await journalWith("a", "b", "c");
-    const reader = (await JournalReader.open(path, "x.journal", sweepFormat))!;
+    const reader = (await openReader(path))!;
     for (const key of ["c", "a", "b"]) expect(reader.read(key)).toEqual(entry(key));
     expect(reader.read("d")).toBeNull();
     expect(reader.dropped).toBe(0);
@@ -48,13 +55,13 @@ describe("a journal", () => {
 
   test("that does not exist is empty, and reading does not create it", async () => {
     const path = join(folderWith(), "x.journal");
-    expect(await JournalReader.open(path, "x.journal", sweepFormat)).toBeNull();
+    expect(await openReader(path)).toBeNull();
     expect(existsSync(path)).toBe(false);
   });
 
   test("has been written to the disk when the promise resolves", async () => {
     const path = await journalWith("a");
-    const writer = await JournalWriter.open(path, "x.journal", sweepFormat);
+    const writer = await openWriter(path);
     await writer.append(entry("b"));
     expect(keysIn(await read(path), ["a", "b"])).toEqual(["a", "b"]);
     await writer.close();
@@ -72,10 +79,8 @@ describe("a journal", () => {
       const torn = await read(path);
       expect(keysIn(torn, ["a", "b"])).toEqual(["a"]);
       expect(torn.dropped).toBe(length === secondLine ? 0 : 1);
-      const writer = await JournalWriter.open(path, "x.journal", sweepFormat);
-      await writer.append(entry("c"));
-      await writer.close();
-      const mended = (await JournalReader.open(path, "x.journal", sweepFormat))!;
+      await append(path, "c");
+      const mended = (await openReader(path))!;
       expect(keysIn(mended, ["a", "b", "c"])).toEqual(["a", "c"]);
       expect(mended.read("c")).toEqual(entry("c"));
       await mended.close();
@@ -86,9 +91,7 @@ describe("a journal", () => {
     const path = await journalWith("a", "b");
     truncateSync(path, readFileSync(path).length - 1);
     expect(keysIn(await read(path), ["a", "b"])).toEqual(["a", "b"]);
-    const writer = await JournalWriter.open(path, "x.journal", sweepFormat);
-    await writer.append(entry("c"));
-    await writer.close();
+    await append(path, "c");
     expect(keysIn(await read(path), ["a", "b", "c"])).toEqual(["a", "b", "c"]);
   });
 
@@ -102,10 +105,7 @@ describe("a journal", () => {
 
   test("allows two writers at the same time", async () => {
     const path = await journalWith();
-    const [one, other] = await Promise.all([
-      JournalWriter.open(path, "x", sweepFormat),
-      JournalWriter.open(path, "x", sweepFormat),
-    ]);
+    const [one, other] = await Promise.all([openWriter(path), openWriter(path)]);
     const keys = Array.from({ length: 200 }, (_, index) => String(index));
     await Promise.all(keys.map((key, index) => (index % 2 === 0 ? one : other).append(entry(key))));
     await Promise.all([one.close(), other.close()]);
@@ -123,16 +123,14 @@ describe("a journal", () => {
   ])("%s is refused, and left as it is", async (_, text, problem) => {
     const path = join(folderWith({ "x.journal": text }), "x.journal");
     const refusal = new UserError(`x.journal: ${problem}`);
-    await expect(JournalReader.open(path, "x.journal", sweepFormat)).rejects.toEqual(refusal);
-    await expect(JournalWriter.open(path, "x.journal", sweepFormat)).rejects.toEqual(refusal);
+    await expect(openReader(path)).rejects.toEqual(refusal);
+    await expect(openWriter(path)).rejects.toEqual(refusal);
     expect(readFileSync(path, "utf8")).toBe(text);
   });
 
   test("reports a full disk, and stays readable", async () => {
     if (!existsSync("/dev/full")) return;
-    await expect(JournalWriter.open("/dev/full", "x.journal", sweepFormat)).rejects.toThrow(
-      "cannot write to x.journal: no space left on the device",
-    );
+    await expect(openWriter("/dev/full")).rejects.toThrow("cannot write to x.journal: no space left on the device");
     const path = await journalWith("a");
     appendFileSync(path, readFileSync(path).subarray(-100, -40));
     expect(keysIn(await read(path), ["a"])).toEqual(["a"]);

@@ -2,6 +2,7 @@ import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { beforeAll, describe, expect, test } from "vitest";
 import { Random } from "../../../src/kernel/random.ts";
 import { JournalReader } from "../../../src/runner/jobs/journal.ts";
@@ -24,16 +25,10 @@ const report = (folder: string) =>
     readFileSync(join(folder, "reports/tiny-sweep", file), "utf8"),
   );
 
+const command = [join(repository, "dist/bundle/gossipsim.js"), "sweep", "tiny.yaml", "--no-charts"];
+
 function start(folder: string) {
-  const args = [
-    join(repository, "dist/bundle/gossipsim.js"),
-    "sweep",
-    "tiny.yaml",
-    "--no-charts",
-    ...(isRelease ? [] : ["--no-html"]),
-    "-j",
-    String(threads),
-  ];
+  const args = [...command, ...(isRelease ? [] : ["--no-html"]), "-j", String(threads)];
   const child = spawn(process.execPath, args, { cwd: folder, stdio: ["ignore", "pipe", "pipe"] });
   child.stdout.resume();
   let err = "";
@@ -65,8 +60,7 @@ async function killing(folder: string, signal: "SIGKILL" | "SIGINT", most: numbe
     const { child, ended } = start(folder);
     // On a busy machine a timer alone always strikes during start-up, so every other kill first waits for a new run.
     const waitsForRun = kill % 2 === 0;
-    while (waitsForRun && child.exitCode === null && (await kept(folder)).runs === before)
-      await new Promise((go) => setTimeout(go, 20));
+    while (waitsForRun && child.exitCode === null && (await kept(folder)).runs === before) await sleep(20);
     const after = waitsForRun ? random.below(200) : 200 + random.below(1800);
     const timer = setTimeout(() => child.kill(signal), after);
     const { code } = await ended;
@@ -111,8 +105,7 @@ describe("a sweep that is killed at random moments", () => {
     const folder = folderWith({ "tiny.yaml": study });
     const { child, ended } = start(folder);
     // A line in the journal is a run that is over for good; those that are not in it were under way, or not begun.
-    while (!existsSync(join(folder, journal)) || (await kept(folder)).runs < 20)
-      await new Promise((go) => setTimeout(go, 20));
+    while (!existsSync(join(folder, journal)) || (await kept(folder)).runs < 20) await sleep(20);
     const seen = (await kept(folder)).runs;
     child.kill("SIGKILL");
     await ended;
@@ -127,14 +120,7 @@ describe("a sweep that is killed at random moments", () => {
   test.runIf(process.platform === "linux")("by a full disk keeps what was written", async () => {
     const folder = folderWith({ "tiny.yaml": study });
     // No file may be larger than 300 KiB; the journal is to be more than twice that.
-    const program = [
-      process.execPath,
-      join(repository, "dist/bundle/gossipsim.js"),
-      "sweep",
-      "tiny.yaml",
-      "--no-charts",
-    ];
-    const limited = spawnSync("bash", ["-c", `ulimit -f 300; exec "$@"`, "bash", ...program], {
+    const limited = spawnSync("bash", ["-c", `ulimit -f 300; exec "$@"`, "bash", process.execPath, ...command], {
       cwd: folder,
       encoding: "utf8",
     });
@@ -154,7 +140,7 @@ describe("a sweep that is killed at random moments", () => {
   test("refuses a second sweep on the same journal, without affecting the first", async () => {
     const folder = folderWith({ "tiny.yaml": study });
     const { child, ended } = start(folder);
-    while ((await kept(folder)).runs === 0) await new Promise((go) => setTimeout(go, 20));
+    while ((await kept(folder)).runs === 0) await sleep(20);
     // Stopped, the first cannot be done before the second has started.
     child.kill("SIGSTOP");
     const second = await start(folder).ended;

@@ -15,12 +15,14 @@ sweep:
 `;
 
 const withStudy = (text = study) => folderWith({ "tiny.yaml": text });
+
 /** With one point's page, since a page takes longer than a run. */
-const sweep = (folder: string, args: readonly string[] = [], overrides: Parameters<typeof gossipsim>[2] = {}) =>
-  gossipsim(folder, ["sweep", "tiny.yaml", "--no-charts", "--pages", "1", ...args], {
-    createSimulator: watched().createSimulator,
-    ...overrides,
-  });
+async function sweep(folder: string, args: readonly string[] = [], overrides: Parameters<typeof gossipsim>[2] = {}) {
+  const { createSimulator, runs } = watched();
+  const line = ["sweep", "tiny.yaml", "--no-charts", "--pages", "1", ...args];
+  return { ...(await gossipsim(folder, line, { createSimulator, ...overrides })), runs: runs() };
+}
+
 const journal = "reports/tiny-sweep.journal";
 const files = ["report.html", "summary.md", "sweep.csv", "sweep.json"];
 const report = (folder: string, out = "reports") =>
@@ -87,9 +89,8 @@ to do                     12 runs, about 1 s on 1 thread
 
   test("--dry-run prints the amount of work, and runs nothing", async () => {
     const folder = withStudy();
-    const { createSimulator, runs } = watched();
-    const { code, out, err } = await sweep(folder, ["--dry-run", "-j", "4"], { createSimulator });
-    expect({ code, err, runs: runs() }).toEqual({ code: 0, err: "", runs: 0 });
+    const { code, out, err, runs } = await sweep(folder, ["--dry-run", "-j", "4"]);
+    expect({ code, err, runs }).toEqual({ code: 0, err: "", runs: 0 });
     expect(out).toMatch(/\nto do {21}12 runs, about 4 s on 4 threads\n$/);
     expect(readdirSync(folder)).toEqual(["tiny.yaml"]);
   });
@@ -116,16 +117,14 @@ to do                     12 runs, about 1 s on 1 thread
     const [json, quiet] = [withStudy(), withStudy()];
     const printed = await sweep(json, ["--json"]);
     expect(printed.out).toBe(read(json, "reports/tiny-sweep/sweep.json"));
-    expect(await sweep(quiet, ["--quiet"])).toEqual({ code: 0, out: "", err: "" });
+    expect(await sweep(quiet, ["--quiet"])).toMatchObject({ code: 0, out: "", err: "" });
     expect(report(quiet)).toEqual(report(json));
   });
 
   test("--set can replace a part of the grid", async () => {
     const folder = withStudy();
-    const { createSimulator, runs } = watched();
     const set = ["--set", "sweep.cluster.nodes=[5]", "--set", "sweep.protocol.highWaterStamps=", "--seed", "7"];
-    expect((await sweep(folder, set, { createSimulator })).code).toBe(0);
-    expect(runs()).toBe(1);
+    expect(await sweep(folder, set)).toMatchObject({ code: 0, runs: 1 });
     expect(read(folder, "reports/tiny-sweep/sweep.csv")).toMatch(/\n5,7,/);
   });
 });
@@ -136,9 +135,8 @@ describe("a finished run", () => {
     await sweep(folder);
     const before = report(folder);
     rmSync(join(folder, "reports/tiny-sweep"), { recursive: true });
-    const { createSimulator, runs } = watched();
-    const { err } = await sweep(folder, [], { createSimulator });
-    expect(runs()).toBe(0);
+    const { err, runs } = await sweep(folder);
+    expect(runs).toBe(0);
     expect(err).toMatch(/\nfinished {18}12 runs in reports\/tiny-sweep\.journal\nto do {21}nothing\n$/);
     expect(report(folder)).toEqual(before);
   });
@@ -146,21 +144,15 @@ describe("a finished run", () => {
   test("is reused for points that two grids share", async () => {
     const folder = withStudy();
     await sweep(folder);
-    writeFileSync(
-      join(folder, "tiny.yaml"),
-      study.replace("[2, 3, 4]", "[3, 4, 5]").replace("Do two nodes meet?", "Do they?"),
-    );
-    const { createSimulator, runs } = watched();
-    await sweep(folder, [], { createSimulator });
-    expect(runs()).toBe(4);
+    const shifted = study.replace("[2, 3, 4]", "[3, 4, 5]").replace("Do two nodes meet?", "Do they?");
+    writeFileSync(join(folder, "tiny.yaml"), shifted);
+    expect((await sweep(folder)).runs).toBe(4);
   });
 
   test("is not reused when another setting has changed", async () => {
     const folder = withStudy();
     await sweep(folder);
-    const { createSimulator, runs } = watched();
-    await sweep(folder, ["--set", "network.sites.latency=2 ms"], { createSimulator });
-    expect(runs()).toBe(12);
+    expect((await sweep(folder, ["--set", "network.sites.latency=2 ms"])).runs).toBe(12);
   });
 
   test("survives an interrupt; the report says what is missing, and the same command resumes the sweep", async () => {
@@ -176,9 +168,7 @@ describe("a finished run", () => {
     expect(err).toMatch(/5 of 12 runs saved in .*; rerun the same command to resume\ngossipsim: interrupted\n$/);
     expect(out).toMatch(/INCOMPLETE/);
     expect(read(folder, "reports/tiny-sweep/summary.md")).toMatch(/INCOMPLETE/);
-    const again = watched();
-    expect((await sweep(folder, [], { createSimulator: again.createSimulator })).code).toBe(0);
-    expect(again.runs()).toBe(7);
+    expect(await sweep(folder)).toMatchObject({ code: 0, runs: 7 });
     expect(report(folder)).toEqual(report(whole));
   });
 
@@ -188,9 +178,8 @@ describe("a finished run", () => {
     const text = read(folder, journal);
     writeFileSync(join(folder, journal), text.slice(0, -500));
     const before = report(folder);
-    const { createSimulator, runs } = watched();
-    const { err } = await sweep(folder, [], { createSimulator });
-    expect(runs()).toBe(1);
+    const { err, runs } = await sweep(folder);
+    expect(runs).toBe(1);
     expect(err).toContain("damaged                   1 line of reports/tiny-sweep.journal ignored\n");
     expect(report(folder)).toEqual(before);
   });
@@ -212,9 +201,7 @@ describe("a run that fails", () => {
     expect(out).toMatch(/INCOMPLETE/);
     const { failed } = JSON.parse(read(folder, "reports/tiny-sweep/sweep.json"));
     expect(failed).toHaveLength(2);
-    const { createSimulator: sound, runs } = watched();
-    expect((await sweep(folder, [], { createSimulator: sound })).code).toBe(0);
-    expect(runs()).toBe(2);
+    expect(await sweep(folder)).toMatchObject({ code: 0, runs: 2 });
   });
 
   test("due to a defect is reported with the command that reproduces it", async () => {
@@ -242,15 +229,10 @@ describe("parts", () => {
   test("run on different machines are merged into the same report", async () => {
     const [whole, folder] = [withStudy(), withStudy()];
     await sweep(whole);
-    let runs = 0;
     for (const part of ["1/3", "2/3", "3/3"]) {
-      const { createSimulator, runs: done } = watched();
-      const { code, out } = await sweep(folder, ["--shard", part], { createSimulator });
-      expect(code).toBe(0);
-      expect(out).toBe(`reports/tiny-sweep.${part.replace("/", "-of-")}.journal: 4 of 4 runs\n`);
-      runs += done();
+      const out = `reports/tiny-sweep.${part.replace("/", "-of-")}.journal: 4 of 4 runs\n`;
+      expect(await sweep(folder, ["--shard", part])).toMatchObject({ code: 0, out, runs: 4 });
     }
-    expect(runs).toBe(12);
     expect(readdirSync(join(folder, "reports")).filter((name) => !name.endsWith(".journal"))).toEqual([]);
     const journals = ["1", "2", "3"].map((part) => `reports/tiny-sweep.${part}-of-3.journal`);
     const merged = await gossipsim(folder, ["sweep", "merge", "tiny.yaml", ...journals, "--no-charts", "--pages", "1"]);

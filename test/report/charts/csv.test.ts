@@ -1,30 +1,28 @@
 import { expect, test } from "vitest";
 import { figureCsv, figureTables } from "../../../src/report/charts/csv.ts";
 
-test("the ends of each interval go into the columns of its axis", () => {
-  const curve = { label: "ring", points: [{ x: 20, y: 5 }], intervals: [{ x: [10, 40], y: [3, 8] }] };
-  const panel = { x: { title: "nodes", quantity: "count" }, y: { title: "hops", quantity: "count" }, curves: [curve] };
-  expect(
-    figureCsv({ file: "f", panels: [panel] })
-      .trim()
-      .split(/\r?\n/),
-  ).toEqual(["figure,series,nodes,nodes_low,nodes_high,hops,hops_low,hops_high", "f,ring,20,10,40,5,3,8"]);
-});
-
 const linesOf = (text: string) => text.trim().split(/\r?\n/);
+
+function csvOf(curve: object, x: object = { title: "nodes", quantity: "count" }) {
+  const panel = { x, y: { title: "hops", quantity: "count" }, curves: [{ label: "ring", ...curve }] };
+  return linesOf(figureCsv({ file: "f", panels: [panel] }));
+}
+
+test("the ends of each interval go into the columns of its axis", () => {
+  expect(csvOf({ points: [{ x: 20, y: 5 }], intervals: [{ x: [10, 40], y: [3, 8] }] })).toEqual([
+    "figure,series,nodes,nodes_low,nodes_high,hops,hops_low,hops_high",
+    "f,ring,20,10,40,5,3,8",
+  ]);
+});
 
 test("a gap in a curve does not shift the intervals of later points, and a zero is no gap", () => {
   const points = [Number.NaN, 0].map((y, x) => ({ x, y }));
-  const curves = [{ label: "ring", points, intervals: [{ y: [7, 8] }, { y: [0, 2] }] }];
-  const panel = { x: { title: "nodes", quantity: "count" }, y: { title: "hops", quantity: "count" }, curves };
-  expect(linesOf(figureCsv({ file: "f", panels: [panel] })).slice(1)).toEqual(["f,ring,1,0,0,2"]);
+  expect(csvOf({ points, intervals: [{ y: [7, 8] }, { y: [0, 2] }] }).slice(1)).toEqual(["f,ring,1,0,0,2"]);
 });
 
 test("points on either side of a category's tick get its name", () => {
-  const ticks = ["a", "b", "c"].map((name, value) => ({ name, value }));
-  const curves = [{ label: "ring", points: [0.8, 1.2].map((x) => ({ x, y: 5 })) }];
-  const panel = { x: { title: "preset", quantity: "count", ticks }, y: { title: "hops", quantity: "count" }, curves };
-  expect(linesOf(figureCsv({ file: "f", panels: [panel] })).slice(1)).toEqual(["f,ring,b,5", "f,ring,b,5"]);
+  const axis = { title: "preset", quantity: "count", ticks: ["a", "b", "c"].map((name, value) => ({ name, value })) };
+  expect(csvOf({ points: [0.8, 1.2].map((x) => ({ x, y: 5 })) }, axis).slice(1)).toEqual(["f,ring,b,5", "f,ring,b,5"]);
 });
 
 test("a graph's tables keep an arrival at 0, and mark only the edges of the path", () => {

@@ -2,11 +2,11 @@ import { expect, test } from "vitest";
 import { briefLabel, faultBands, unmeasuredBands } from "../../../src/report/charts/bands.ts";
 import { withBandsNamedOnce } from "../../../src/report/charts/figures.ts";
 import type { Panel } from "../../../src/report/charts/picture.ts";
-import { renderSvg } from "../../../src/report/charts/render.ts";
 import { withSettings } from "../../../src/report/charts/settings.ts";
 import { runPictures } from "../../../src/report/run/charts/charts.ts";
 import type { FigureSettings } from "../../../src/scenario/charts.ts";
 import { reportOf } from "../simulated-report.ts";
+import { drawn, svgOf } from "./support.ts";
 
 function panelOf(y: Panel["y"], top: number): Panel {
   const points = [0.001, 1].map((share, x) => ({ x, y: share * top }));
@@ -18,16 +18,14 @@ function panelOf(y: Panel["y"], top: number): Panel {
 }
 
 function styled(panels: Panel[], settings: FigureSettings) {
-  const warnings: string[] = [];
   const picture = { file: "f", title: "", heading: "", notes: [], panels };
-  const [figure] = withSettings([picture], { figures: { f: settings } }, (warning) => warnings.push(warning)).files;
-  return { figure: figure!, warnings };
+  const { files, warnings } = drawn([picture], { figures: { f: settings } });
+  return { figure: files[0]!, warnings };
 }
 
 test("a log axis says so under any title, and a linear share ends at 100 %", { tags: "slow" }, async () => {
   const share = panelOf({ title: "share", quantity: "share", logarithmic: true, from: 0.001, to: 1.3 }, 1);
-  const svgWith = async (y: FigureSettings["y"]) =>
-    new TextDecoder().decode(await renderSvg(styled([share], { y }).figure));
+  const svgWith = (y: FigureSettings["y"]) => svgOf(styled([share], { y }).figure);
   for (const title of ["reached", "reached (%)", "", "log entries", "reached, log scale"])
     expect((await svgWith({ title })).match(/log scale/g), title).toHaveLength(1);
   const ticks = [...(await svgWith({ scale: "linear" })).matchAll(/>(\d+)\s*</g)].map(([, tick]) => Number(tick));

@@ -1,4 +1,4 @@
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { extentOf, namesAxis, scaleOf } from "../../../src/report/charts/axis.ts";
 import { figureCsv } from "../../../src/report/charts/csv.ts";
 import { legendOf } from "../../../src/report/charts/legend.ts";
@@ -6,6 +6,7 @@ import { layOut, panelConfig } from "../../../src/report/charts/panel.ts";
 import { withSettings } from "../../../src/report/charts/settings.ts";
 import { replayPicture } from "../../../src/report/web/time-panel.ts";
 import { overridePath } from "../../../src/scenario/override-path.ts";
+import { drawn } from "./support.ts";
 
 const pictures = ["time", "bytes"].map((file) => ({ file, title: file, heading: file, notes: [], panels: [] }));
 
@@ -17,10 +18,11 @@ test.each([
   expect(withSettings(pictures, settings, expect.unreachable).files.map(({ heading }) => heading)).toEqual(headings);
 });
 
-test("a title for an unknown chart gets a warning with the names", () => {
-  const warn = vi.fn();
-  withSettings(pictures, { titles: { byte: "Cost" } }, warn);
-  expect(warn).toHaveBeenCalledWith(expect.stringMatching(/"byte".*time, bytes/));
+test.each([
+  ["a title for an unknown chart gets a warning with the names", { titles: { byte: "Cost" } }, /"byte".*time, bytes/],
+  ["names with commas between them get a hint", { figures: "time,bytes" }, /"\[time,bytes\]"/],
+])("%s", (_, settings, warning) => {
+  expect(drawn(pictures, settings).warnings).toContainEqual(expect.stringMatching(warning));
 });
 
 const line = (label: string, ...values: number[]) => ({
@@ -36,10 +38,7 @@ const panel = {
 };
 
 function styled(own: object, shown: object = panel) {
-  const warnings: string[] = [];
-  const { files } = withSettings([{ ...pictures[0], panels: [shown] }], { figures: { time: own } }, (text) =>
-    warnings.push(text),
-  );
+  const { files, warnings } = drawn([{ ...pictures[0], panels: [shown] }], { figures: { time: own } });
   return { picture: files[0]!, ...files[0]!.panels[0]!, warnings };
 }
 
@@ -166,10 +165,4 @@ test("a tick that would overprint its neighbour is left out", () => {
   const [scale, built] = [scaleOf(axis, extentOf(axis, [0, 10]), false), { chart: { width: 480 } }];
   scale.afterBuildTicks(built);
   expect(built.ticks.map(({ value }) => scale.ticks.callback(value))).toEqual(["0 %", "1 %", "10 %"]);
-});
-
-test("names with commas between them get a hint", () => {
-  const warn = vi.fn();
-  withSettings(pictures, { figures: "time,bytes" }, warn);
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining('"[time,bytes]"'));
 });

@@ -1,21 +1,17 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { legendOf } from "../../../src/report/charts/legend.ts";
-import { withSettings } from "../../../src/report/charts/settings.ts";
 import { figuresJson, readStoredFigures } from "../../../src/runner/files/stored-figures.ts";
 import { folderWith } from "../../cli/support.ts";
+import { drawn } from "./support.ts";
 
 // Written by 0.8.0 for `--vary network.loss=0%,5%`. Its settings call the sides "loss 5%" and "0 % packet loss".
 const sample = readFileSync(new URL("samples/figures-4.txt", import.meta.url), "utf8");
 const read = (text: string) => readStoredFigures(folderWith({ "figures.json": text }), "x");
 
-function drawn({ pictures, settings }) {
-  const warnings: string[] = [];
-  return { ...withSettings(pictures, settings, (warning) => warnings.push(warning)), warnings };
-}
-
 test("stored settings that call a series by an alias still style it", () => {
-  const { files, warnings } = drawn(read(sample));
+  const { pictures, settings } = read(sample);
+  const { files, warnings } = drawn(pictures, settings);
   expect(warnings).toEqual([]);
   expect(legendOf(files[0])).toMatchObject([{ label: "0 %", look: { colour: "#123456" } }, { label: "lossy" }]);
   expect(files.map(({ panels }) => panels.length)).toEqual([1, 2, 3]);
@@ -39,7 +35,7 @@ test("a stored panel keeps the name of its file, which came from an alias", () =
 });
 
 test("in a scenario, a name that no series has is only a warning", () => {
-  const { files, warnings } = drawn({ ...read(sample), settings: { labels: { "loss 5%": "lossy" } } });
+  const { files, warnings } = drawn(read(sample).pictures, { labels: { "loss 5%": "lossy" } });
   expect(files).not.toEqual([]);
   expect(warnings).toEqual([expect.stringContaining('no series is named "loss 5%"')]);
 });

@@ -5,13 +5,13 @@ import { withSinglePanels } from "../../../src/report/charts/figures.ts";
 import { workingLinks } from "../../../src/report/charts/graph.ts";
 import { discPlaces } from "../../../src/report/charts/graph-layout.ts";
 import type { Graph, GraphLink, Picture } from "../../../src/report/charts/picture.ts";
-import { renderSvg } from "../../../src/report/charts/render.ts";
 import { withSettings } from "../../../src/report/charts/settings.ts";
 import { topologyPicture } from "../../../src/report/run/charts/chart-topology.ts";
 import { runPictures } from "../../../src/report/run/charts/charts.ts";
 import type { Report } from "../../../src/report/run/report.ts";
 import { isFigureName } from "../../../src/scenario/figure-names.ts";
 import { reportOf } from "../simulated-report.ts";
+import { svgOf } from "./support.ts";
 
 const ms = 1e6;
 
@@ -24,11 +24,8 @@ function simulated(cluster: string, fields: Record<string, string> = {}): Report
     workload: "[{ key: k, from: 2, at: 3 s, size: 10 B }]",
     ...fields,
   };
-  return reportOf(
-    Object.entries(all)
-      .map((entry) => entry.join(": "))
-      .join("\n"),
-  );
+  const lines = Object.entries(all).map((entry) => entry.join(": "));
+  return reportOf(lines.join("\n"));
 }
 
 function pictureOf(reports: Record<string, Report>): Picture {
@@ -38,8 +35,10 @@ function pictureOf(reports: Record<string, Report>): Picture {
 
 const graphOf = (report: Report) => pictureOf({ report }).graphs![0]!;
 const statesOf = ({ nodes }: Graph) => nodes.map(({ state }) => state).join(" ");
-const svgOf = async (picture: Picture) => new TextDecoder().decode(await renderSvg(picture));
+const edgesCsv = (picture: Picture) => figureTables(picture)[1]!.text();
 const repeated = "[{ key: k, from: 2, at: 2 s, every: 1 s, size: 10 B }]";
+const ringWith = (faults: string) =>
+  pictureOf({ ring: simulated("nodes: 5, overlay: ring", { workload: repeated, faults }) });
 
 test("a site without nodes changes no node's site or position", () => {
   const groups = "[{ name: west, nodes: 2, site: us }, { name: east, nodes: 2, site: ap }]";
@@ -83,10 +82,8 @@ describe("the figure `topology`", { tags: "slow" }, () => {
     ["total loss", "{ at: 3 s, degrade: { between: [4, 5], loss: 100 % } }", [/^(4,5|5,4),false/]],
     ["some loss", "{ at: 3 s, degrade: { between: [4, 5], loss: 5 % } }", []],
   ])("marks the links that are cut by %s", async (_, fault, expected) => {
-    const picture = pictureOf({
-      ring: simulated("nodes: 5, overlay: ring", { workload: repeated, faults: `[${fault}]` }),
-    });
-    const rows = figureTables(picture)[1]!.text().trim().split("\n");
+    const picture = ringWith(`[${fault}]`);
+    const rows = edgesCsv(picture).trim().split("\n");
     const cut = rows.filter((row) => row.endsWith(",true,")).map((row) => row.replace("topology,ring,", ""));
     expect(cut.sort()).toEqual(expected.map((row) => expect.stringMatching(row)));
     expect((await svgOf(picture)).includes("cut link")).toBe(expected.length > 0);
@@ -97,9 +94,9 @@ describe("the figure `topology`", { tags: "slow" }, () => {
     ["[{ at: 3 s, partition: { from: 3, to: 2 } }]", [3, 2]],
     ["[{ at: 3 s, linkDown: { from: 2, to: 3 } }, { at: 3 s, linkDown: { from: 3, to: 2 } }]", undefined],
   ])("gives the direction of the cut in %s: %j", async (faults, direction) => {
-    const picture = pictureOf({ ring: simulated("nodes: 5, overlay: ring", { workload: repeated, faults }) });
+    const picture = ringWith(faults);
     expect(picture.graphs![0]!.oneWay).toEqual(direction && [direction]);
-    expect(figureTables(picture)[1]!.text()).toMatch(new RegExp(`ring,(2,3|3,2),\\w+,true,${direction?.[0] ?? ""}\n`));
+    expect(edgesCsv(picture)).toMatch(new RegExp(`ring,(2,3|3,2),\\w+,true,${direction?.[0] ?? ""}\n`));
     expect((await svgOf(picture)).includes("only that way")).toBe(direction !== undefined);
   });
 
@@ -194,11 +191,7 @@ describe("the figure `topology`", { tags: "slow" }, () => {
     const links = Array.from({ length: 5001 }, (): GraphLink => [1, 3]);
     const dense = { ...pictureOf({ report }), graphs: [{ ...graphOf(report), links }] };
     expect(await svgOf(dense)).toContain("a sample of the links is drawn");
-    expect(
-      figureTables(dense)[1]!
-        .text()
-        .match(/false,false/g),
-    ).toHaveLength(5001);
+    expect(edgesCsv(dense).match(/false,false/g)).toHaveLength(5001);
     const large = simulated("nodes: 5001, overlay: line, descriptors: false", {
       duration: "1 ms",
       workload: "[{ key: k, from: 1, size: 1 B, ttl: 1 ms }]",

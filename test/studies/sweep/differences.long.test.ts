@@ -3,13 +3,17 @@ import { studentT975 } from "../../../src/measure/stats/statistics.ts";
 import { levelDifferences } from "../../../src/studies/sweep/report/differences.ts";
 import { sweepStatistics } from "../../../src/studies/sweep/report/statistics.ts";
 import fc, { cases } from "../../property.ts";
-import { makeSweep, names, noise, numbers } from "./support.ts";
+import { makeSweep, names, noise, numbers, statisticsOf } from "./support.ts";
 
 const nodes = numbers("cluster.nodes", [65, 130, 195]);
 const stamps = names("protocol.highWaterStamps", ["full", "delta"]);
 
+const differencesOf = (...made: Parameters<typeof statisticsOf>) => levelDifferences(statisticsOf(...made));
+const bytesDifference = (...made: Parameters<typeof statisticsOf>) =>
+  differencesOf(...made).find(({ metric }) => metric === "bytes.total")!;
+
 it("compares each level with the first of its axis, all other axes fixed", () => {
-  const differences = levelDifferences(sweepStatistics(makeSweep({ axes: [nodes, stamps] }, () => ({}))));
+  const differences = differencesOf({ axes: [nodes, stamps] }, () => ({}));
   const pairs = differences
     .filter(({ metric }) => metric === "bytes.total")
     .map(({ axis, reference, point }) => [axis, reference, point]);
@@ -26,10 +30,9 @@ it("compares each level with the first of its axis, all other axes fixed", () =>
 });
 
 it("pairs runs with the same seed, which cancels differences between seeds", () => {
-  const made = makeSweep({ axes: [stamps], seeds: [1, 2, 3] }, ([level], seed) => ({
+  const found = bytesDifference({ axes: [stamps], seeds: [1, 2, 3] }, ([level], seed) => ({
     "bytes.total": 1000 * seed + (level === 0 ? 0 : -100 + seed),
   }));
-  const found = levelDifferences(sweepStatistics(made)).find(({ metric }) => metric === "bytes.total")!;
   expect(found).toMatchObject({ count: 3, mean: -98, relative: -98 / 2000, seeds: { better: 3, worse: 0, equal: 0 } });
   // Differences -99, -98, -97: a standard deviation of 1, t(2) = 4.303.
   expect(found.interval![0]).toBeCloseTo(-98 - 4.303 / Math.sqrt(3), 9);
@@ -37,12 +40,11 @@ it("pairs runs with the same seed, which cancels differences between seeds", () 
 });
 
 it("uses the seeds that finished at both points", () => {
-  const made = makeSweep({ axes: [stamps], seeds: [1, 2, 3, 4] }, ([level], seed) => {
+  const found = bytesDifference({ axes: [stamps], seeds: [1, 2, 3, 4] }, ([level], seed) => {
     if (level === 0 && seed === 1) return "failed";
     if (level === 1 && seed === 2) return "missing";
     return { "bytes.total": level! * seed };
   });
-  const found = levelDifferences(sweepStatistics(made)).find(({ metric }) => metric === "bytes.total")!;
   expect(found).toMatchObject({ count: 2, mean: 3.5, relative: null, seeds: { better: 0, worse: 2, equal: 0 } });
 });
 
@@ -67,20 +69,14 @@ it("counts a value that appears as better and one that disappears as worse, and 
 });
 
 it("has none if no seed finished at both points, and none for random samples", () => {
-  const apart = makeSweep({ axes: [stamps], seeds: [1, 2] }, ([level], seed) => (level === seed - 1 ? {} : "missing"));
-  expect(levelDifferences(sweepStatistics(apart))).toEqual([]);
-  const sample = makeSweep(
-    {
-      axes: [nodes, stamps],
-      points: [
-        [0, 0],
-        [0, 1],
-        [2, 0],
-      ],
-    },
-    () => ({}),
-  );
-  expect(levelDifferences(sweepStatistics(sample))).toEqual([]);
+  const apart = ([level]: readonly number[], seed: number) => (level === seed - 1 ? {} : "missing");
+  expect(differencesOf({ axes: [stamps], seeds: [1, 2] }, apart)).toEqual([]);
+  const points = [
+    [0, 0],
+    [0, 1],
+    [2, 0],
+  ];
+  expect(differencesOf({ axes: [nodes, stamps], points }, () => ({}))).toEqual([]);
 });
 
 it("computes the textbook interval for paired values", async () => {
@@ -88,10 +84,9 @@ it("computes the textbook interval for paired values", async () => {
   await fc.assert(
     fc.property(fc.array(fc.tuple(value, value), { minLength: 2, maxLength: 40 }), (pairs) => {
       const seeds = pairs.map((_, index) => index + 1);
-      const made = makeSweep({ axes: [stamps], seeds }, ([level], seed) => ({
+      const found = bytesDifference({ axes: [stamps], seeds }, ([level], seed) => ({
         "bytes.total": pairs[seed - 1]![level!]!,
       }));
-      const found = levelDifferences(sweepStatistics(made)).find(({ metric }) => metric === "bytes.total")!;
       // The variance of a difference by way of variances and covariance, instead of from the differences.
       const n = BigInt(pairs.length);
       const sums = pairs.reduce(

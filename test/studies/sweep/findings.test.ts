@@ -6,7 +6,7 @@ import { growthTables } from "../../../src/studies/sweep/report/growth-table.ts"
 import { sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
 import { sweepTerminal } from "../../../src/studies/sweep/report/terminal.ts";
 import { bestPointsIn } from "../../report/scorecard/commands.ts";
-import { type MadeRun, makeSweep, names, numbers } from "./support.ts";
+import { analysisOf, type MadeRun, makeSweep, names, numbers } from "./support.ts";
 
 const nodes = numbers("cluster.nodes", [10, 20, 40]);
 const stamps = names("stamps", ["full", "delta"]);
@@ -14,10 +14,8 @@ const metrics = ["bytes.total"] as const;
 
 describe("growth", () => {
   const growth = (run: (levels: PointLevels, seed: number) => number, axes = [nodes]) => {
-    const sweep = makeSweep({ axes, metrics, seeds: [1, 2, 3] }, (levels, seed) => ({
-      "bytes.total": run(levels, seed),
-    }));
-    return growthTables(analyseSweep(sweep)).flatMap(({ head, rows }) => [head, ...rows].map((row) => row.join("|")));
+    const analysis = analysisOf({ axes, metrics, seeds: [1, 2, 3] }, (...at) => ({ "bytes.total": run(...at) }));
+    return growthTables(analysis).flatMap(({ head, rows }) => [head, ...rows].map((row) => row.join("|")));
   };
 
   it("is an exponent with its interval", () => {
@@ -53,37 +51,28 @@ describe("growth", () => {
 
 describe("ratios", () => {
   const ratios = (made: Parameters<typeof makeSweep>[0], run: (levels: PointLevels, seed: number) => MadeRun) =>
-    sweepScorecard(analyseSweep(makeSweep({ metrics, seeds: [1, 2, 3], ...made }, run)))
+    sweepScorecard(analysisOf({ metrics, seeds: [1, 2, 3], ...made }, run))
       .rows.filter(({ metric }) => metric === "bytes.total")
       .flatMap(({ cells }) => cells.map(({ ratio }) => ratio));
 
   it("are to the lowest under the same condition", () => {
     const axes = [stamps, names("network.loss", ["0 %", "1 %"])];
-    expect(ratios({ axes }, ([level, loss]) => ({ "bytes.total": (200 - 100 * level!) * (1 + 2 * loss!) }))).toEqual([
-      "2.0×",
-      undefined,
-      "2.0×",
-      undefined,
-    ]);
+    const run = ([level, loss]) => ({ "bytes.total": (200 - 100 * level) * (1 + 2 * loss) });
+    expect(ratios({ axes }, run)).toEqual(["2.0×", undefined, "2.0×", undefined]);
   });
 
-  it("exclude changes that may be due to chance", () => {
-    const run = ([level], seed) => ({ "bytes.total": 100 + level! * [50, -40, 10][seed - 1]! });
-    expect(ratios({ axes: [stamps] }, run)).toEqual([undefined, "≈"]);
-  });
-
-  it("exclude a small change in a single seed", () => {
-    expect(ratios({ axes: [stamps], seeds: [1] }, ([level]) => ({ "bytes.total": 100 + level! }))).toEqual([
-      undefined,
-      "≈",
-    ]);
+  it.each([
+    ["changes that may be due to chance", [1, 2, 3], [50, -40, 10]],
+    ["a small change in a single seed", [1], [1]],
+  ])("exclude %s", (_, seeds, changes) => {
+    const run = ([level], seed) => ({ "bytes.total": 100 + level * changes[seed - 1] });
+    expect(ratios({ axes: [stamps], seeds }, run)).toEqual([undefined, "≈"]);
   });
 });
 
 describe("the scorecard", () => {
   const loss = names("network.loss", ["0 %", "1 %", "5 %"]);
 
-  const analysisOf = (...made: Parameters<typeof makeSweep>) => analyseSweep(makeSweep(...made));
   const cardOf = (...made: Parameters<typeof makeSweep>) => sweepScorecard(analysisOf(...made));
 
   it("counts the seeds that never finished", () => {
@@ -97,16 +86,10 @@ describe("the scorecard", () => {
   });
 
   it.each([
-    [
-      [50, 50, 50],
-      [1, 3, 5],
-    ],
-    [
-      [50, 50, 200],
-      [1, 3, 4],
-    ],
-    [[50, 100, 100], [1]],
-  ])("finds the best of every environment, and the table says nothing: %j against 100", (bytes, best) => {
+    { bytes: [50, 50, 50], best: [1, 3, 5] },
+    { bytes: [50, 50, 200], best: [1, 3, 4] },
+    { bytes: [50, 100, 100], best: [1] },
+  ])("finds the best of every environment, and the table says nothing: $bytes against 100", ({ bytes, best }) => {
     const analysis = analysisOf({ axes: [loss, stamps] }, ([at, kind]) => ({
       "bytes.wirePerUpdate": kind === 0 ? 100 : bytes[at!]!,
     }));
@@ -138,7 +121,7 @@ describe("the scorecard", () => {
   it.each([true, false])("picks no point where only conditions vary, and expect is met: %s", (met) => {
     const judge = (point: number) => [{ subject: "bytes.wire", met, finding: "", miss: met ? 0 : 1 + point }];
     for (const axes of [[loss], [loss, nodes], [loss, names("stamps", ["full"])]]) {
-      const analysis = analyseSweep(makeSweep({ axes, expect: { limits: [], judge } }, () => ({})));
+      const analysis = analysisOf({ axes, expect: { limits: [], judge } }, () => ({}));
       expect(analysis.best.groups).toEqual([]);
       expect(analysis.best.meeting).toHaveLength(met ? analysis.points.length : 0);
       expect(sweepTerminal(analysis, 100, () => "--set")).not.toMatch(/closest|best|--set/);
@@ -164,14 +147,12 @@ describe("the scorecard", () => {
 
 it("findings and charts repeat an import's guesses wherever they show traffic between sites", () => {
   const billed = "steady.crossSiteWirePerSecond";
-  const analysis = analyseSweep(
-    makeSweep(
-      { axes: [nodes, stamps], metrics: ["membership.time", billed], assumed: ["size"] },
-      ([size, kind], seed) => ({
-        "membership.time": 1e9 * (1 + size! + kind!) + seed,
-        [billed]: 1000 * 4 ** (size! - kind!) + seed,
-      }),
-    ),
+  const analysis = analysisOf(
+    { axes: [nodes, stamps], metrics: ["membership.time", billed], assumed: ["size"] },
+    ([size, kind], seed) => ({
+      "membership.time": 1e9 * (1 + size! + kind!) + seed,
+      [billed]: 1000 * 4 ** (size! - kind!) + seed,
+    }),
   );
   const isMarked = (text: string) => text.includes("(assumed: size)");
   const all = [...sweepScorecard(analysis).footnotes, ...growthTables(analysis).map(({ title }) => title)];

@@ -2,13 +2,13 @@ import { describe, expect, it } from "vitest";
 import { formatBytes } from "../../../src/kernel/units.ts";
 import { studentT975 } from "../../../src/measure/stats/statistics.ts";
 import { htmlOf } from "../../../src/report/blocks/blocks.ts";
-import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
+import type { Axis } from "../../../src/scenario/sweep/sweep.ts";
 import { fitPowerLaw, growths } from "../../../src/studies/sweep/report/growth.ts";
 import { sweepStatistics } from "../../../src/studies/sweep/report/statistics.ts";
 import { sweepPage } from "../../../src/studies/sweep/report/sweep-page.ts";
 import { sweepTerminal } from "../../../src/studies/sweep/report/terminal.ts";
 import fc, { cases } from "../../property.ts";
-import { makeSweep, names, noise, numbers } from "./support.ts";
+import { analysisOf, makeSweep, names, noise, numbers, statisticsOf } from "./support.ts";
 
 describe("fitPowerLaw", () => {
   it("finds a law that holds exactly", () => {
@@ -117,32 +117,15 @@ describe("growths", () => {
   });
 
   it("do not exist for names, zeros, fewer than three levels, shares and samples", () => {
-    const law = (...axes: Parameters<typeof makeSweep>[0]["axes"]) =>
-      growths(
-        sweepStatistics(
-          makeSweep({ axes, metrics: ["redundancy", "bytes.total"] }, (levels) => ({
-            "bytes.total": square(levels),
-            redundancy: 0.5,
-          })),
-        ),
-      );
+    const run = (levels: readonly number[]) => ({ "bytes.total": square(levels), redundancy: 0.5 });
+    const law = (axis: Axis) => growths(statisticsOf({ axes: [axis], metrics: ["redundancy", "bytes.total"] }, run));
     expect(law(names("transport", ["a", "b", "c"]))).toEqual([]);
     expect(law(numbers("network.loss", [0, 0.1, 0.2]))).toEqual([]);
     expect(law(numbers("cluster.nodes", [1, 2]))).toEqual([]);
     expect(law(nodes).map(({ metric }) => metric)).toContain("bytes.total");
     expect(law(nodes).map(({ metric }) => metric)).not.toContain("redundancy");
-    const sample = makeSweep(
-      {
-        axes: [nodes, stamps],
-        points: [
-          [0, 0],
-          [1, 0],
-          [2, 0],
-        ],
-      },
-      () => ({ "bytes.total": 1 }),
-    );
-    expect(growths(sweepStatistics(sample))).toEqual([]);
+    const points = [0, 1, 2].map((level) => [level, 0]);
+    expect(growths(statisticsOf({ axes: [nodes, stamps], points }, () => ({ "bytes.total": 1 })))).toEqual([]);
   });
 
   it("use finished runs only, and are null if one of these has no value", () => {
@@ -166,9 +149,9 @@ it.each([3, 10])(
     const shapes = Array.from({ length: count }, (_, index) => `shape-${index}`);
     const cost = (size: number, shape: number) => 1000 * size ** (1 + shape / 10);
     const axes = [numbers("cluster.nodes", sizes), names("cluster.overlay", shapes)];
-    const analysis = analyseSweep(
-      makeSweep({ axes, metrics: ["bytes.total"] }, ([size, shape]) => ({ "bytes.total": cost(sizes[size], shape) })),
-    );
+    const analysis = analysisOf({ axes, metrics: ["bytes.total"] }, ([size, shape]) => ({
+      "bytes.total": cost(sizes[size], shape),
+    }));
     const none = () => "";
     const page = sweepPage(analysis, { pictures: [], command: "", commandOf: none, setLine: none, pageOf: none });
     const tops = [

@@ -1,9 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { paretoFront } from "../../../src/report/charts/pareto-front.ts";
 import { planeOf, sweepFront } from "../../../src/studies/sweep/report/pareto.ts";
-import { sweepStatistics } from "../../../src/studies/sweep/report/statistics.ts";
 import fc, { cases } from "../../property.ts";
-import { makeSweep, numbers } from "./support.ts";
+import { numbers, statisticsOf } from "./support.ts";
 
 type Costs = [number | null, number | null];
 
@@ -65,16 +64,16 @@ describe("sweepFront", () => {
       bytes: "bytes.wire",
     });
     expect(planeOf(["bytes.total", "hops.max"])).toBeNull();
-    expect(sweepFront(sweepStatistics(makeSweep({ axes, metrics: ["bytes.total"] }, () => ({}))))).toBeNull();
+    expect(sweepFront(statisticsOf({ axes, metrics: ["bytes.total"] }, () => ({})))).toBeNull();
   });
 
   it("compares means, and excludes points where a run has no value", () => {
-    const made = makeSweep({ axes }, ([level], seed) => ({
+    const statistics = statisticsOf({ axes }, ([level], seed) => ({
       "membership.time": level === 2 && seed === 5 ? null : times[level!]! + seed,
       "bytes.total": sizes[level!]!,
     }));
     // Point 2 would be the fastest, had it always got there.
-    expect(sweepFront(sweepStatistics(made))).toEqual({
+    expect(sweepFront(statistics)).toEqual({
       time: "membership.time",
       bytes: "bytes.total",
       points: [3, 1, 0],
@@ -85,11 +84,10 @@ describe("sweepFront", () => {
   it.each(["cluster.nodes", "network.loss", "workload.load.every"])(
     "has a front for each level of %s, which is no choice",
     (path) => {
-      const made = makeSweep(
+      const statistics = statisticsOf(
         { axes: [numbers("protocol.maxHops", [3, 5]), numbers(path, [90, 30])] },
         ([hops, nodes]) => ({ "membership.time": 10 + hops!, "bytes.total": (nodes === 0 ? 900 : 300) + 9 * hops! }),
       );
-      const statistics = sweepStatistics(made);
       const pointAt = (hops: number, nodes: number) =>
         statistics.points.find(({ levels }) => levels[0] === hops && levels[1] === nodes)!.point;
       expect(sweepFront(statistics)).toEqual({
@@ -105,21 +103,19 @@ describe("sweepFront", () => {
   );
 
   it("does not exist if there is nothing to choose", () => {
-    const made = makeSweep({ axes: [numbers("network.loss", [1, 2, 3])] }, ([loss]) => ({
+    const statistics = statisticsOf({ axes: [numbers("network.loss", [1, 2, 3])] }, ([loss]) => ({
       "membership.time": loss!,
       "bytes.total": 9,
     }));
-    expect(sweepFront(sweepStatistics(made))).toMatchObject({ points: [], groups: [] });
+    expect(sweepFront(statistics)).toMatchObject({ points: [], groups: [] });
   });
 
   it("lists points that are not significantly worse than one on the front", () => {
     // Level 1 is slower in the mean, but not for every seed; level 2 is slower for each.
-    const made = makeSweep({ axes: [numbers("protocol.maxHops", [3, 4, 5])] }, ([level], seed) => ({
+    const statistics = statisticsOf({ axes: [numbers("protocol.maxHops", [3, 4, 5])] }, ([level], seed) => ({
       "membership.time": 1000 + seed + (level === 1 ? (seed % 2 === 0 ? -40 : 50) : 100 * (level ?? 0)),
       "bytes.total": 7,
     }));
-    expect(sweepFront(sweepStatistics(made))?.groups).toEqual([
-      { levels: [null], points: [0], equals: [{ point: 1, to: 0 }] },
-    ]);
+    expect(sweepFront(statistics)?.groups).toEqual([{ levels: [null], points: [0], equals: [{ point: 1, to: 0 }] }]);
   });
 });

@@ -46,21 +46,8 @@ it("has numbers for quantities, and words beside them", () => {
     names("network.sites.latency", ["500 µs", "10 ms"]),
     names("cluster.join", ["line", "3"]),
   ];
-  const rows = [
-    ...sweepCsv(
-      makeSweep(
-        {
-          axes,
-          seeds: [1],
-          points: [
-            [0, 0, 0, 0],
-            [1, 1, 1, 1],
-          ],
-        },
-        () => ({}),
-      ),
-    ),
-  ];
+  const points = [0, 1].map((level) => axes.map(() => level));
+  const rows = [...sweepCsv(makeSweep({ axes, seeds: [1], points }, () => ({})))];
   expect(rows[0]).toMatch(
     /^network\.loss_share,network\.bandwidth,network\.bandwidth_bits_per_second,network\.sites\.latency_ns,cluster\.join,seed,/,
   );

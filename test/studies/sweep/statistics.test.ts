@@ -1,12 +1,13 @@
 import { expect, it } from "vitest";
-import { meanOfAll, sweepStatistics } from "../../../src/studies/sweep/report/statistics.ts";
-import { makeSweep, numbers } from "./support.ts";
+import { meanOfAll } from "../../../src/studies/sweep/report/statistics.ts";
+import { numbers, statisticsOf } from "./support.ts";
 
 const nodes = numbers("cluster.nodes", [10, 20]);
 
 it("has the metrics of the sweep in their order, then the key metrics", () => {
-  const { metrics } = sweepStatistics(
-    makeSweep({ axes: [nodes], metrics: ["bytes.wire", "callbacks", "membership.time"] }, () => ({})),
+  const { metrics } = statisticsOf(
+    { axes: [nodes], metrics: ["bytes.wire", "callbacks", "membership.time"] },
+    () => ({}),
   );
   expect(metrics.slice(0, 5).map(({ name }) => name)).toEqual([
     "bytes.wire",
@@ -20,12 +21,10 @@ it("has the metrics of the sweep in their order, then the key metrics", () => {
 
 it("has mean, median, p95, interval and worst seed for each point", () => {
   const seeds = Array.from({ length: 20 }, (_, index) => index + 1);
-  const { points } = sweepStatistics(
-    makeSweep({ axes: [nodes], seeds }, ([level], seed) => ({
-      "bytes.total": (level! + 1) * 100 + seed,
-      "membership.share": seed / 20,
-    })),
-  );
+  const { points } = statisticsOf({ axes: [nodes], seeds }, ([level], seed) => ({
+    "bytes.total": (level! + 1) * 100 + seed,
+    "membership.share": seed / 20,
+  }));
   const bytes = points[1]!.metrics.get("bytes.total")!;
   expect(bytes.over).toMatchObject({ count: 20, mean: 210.5, median: 210, worst: { seed: 20, value: 220 } });
   // The variance of 1 … 20 is 35; t(19) = 2.093.
@@ -37,13 +36,11 @@ it("has mean, median, p95, interval and worst seed for each point", () => {
 });
 
 it("excludes unfinished runs and seeds without a value", () => {
-  const { points } = sweepStatistics(
-    makeSweep({ axes: [nodes] }, ([level], seed) => {
-      if (level === 0 && seed === 2) return "failed";
-      if (level === 0 && seed === 3) return "missing";
-      return { "membership.time": seed === 4 ? null : seed, "bound.overhead": Number.POSITIVE_INFINITY };
-    }),
-  );
+  const { points } = statisticsOf({ axes: [nodes] }, ([level], seed) => {
+    if (level === 0 && seed === 2) return "failed";
+    if (level === 0 && seed === 3) return "missing";
+    return { "membership.time": seed === 4 ? null : seed, "bound.overhead": Number.POSITIVE_INFINITY };
+  });
   expect(points[0]!.seeds).toEqual([1, 4, 5]);
   const time = points[0]!.metrics.get("membership.time")!;
   expect(time).toMatchObject({
@@ -62,7 +59,7 @@ it("excludes unfinished runs and seeds without a value", () => {
 });
 
 it("has no values for a point without runs", () => {
-  const { points } = sweepStatistics(makeSweep({ axes: [nodes] }, ([level]) => (level === 0 ? "missing" : {})));
+  const { points } = statisticsOf({ axes: [nodes] }, ([level]) => (level === 0 ? "missing" : {}));
   expect(points[0]!.seeds).toEqual([]);
   expect(points[0]!.metrics.get("bytes.total")).toMatchObject({ over: null, missing: [], p95: null });
   expect(meanOfAll(points[0]!.metrics.get("bytes.total")!)).toBeNull();

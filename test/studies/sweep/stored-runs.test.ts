@@ -2,6 +2,8 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import Papa from "papaparse";
 import { describe, expect, test } from "vitest";
+import { type OlderRun, writeOlderRuns } from "../../../src/studies/sweep/plan/older-journals.ts";
+import type { Plan } from "../../../src/studies/sweep/plan/plan.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";
 
 // A study whose table was saved with a byte order mark, and the two shards that 0.8.0 wrote for it.
@@ -40,4 +42,20 @@ describe("the shards of a study whose table has a byte order mark", { tags: "slo
     expect(rowsIn(folder).map((row) => row["cluster.nodes"])).toEqual(["2", "3"]);
     expect(firstRunOf(readFileSync(join(folder, own[0]))).source).toBe(firstRunOf(files[shards[0]]).source);
   });
+});
+
+test("the table of older runs has every run's metrics, and a point and seed only where they are known", () => {
+  const folder = folderWith();
+  const plan = { study: { settingsAt: (point: number) => [`nodes=${point}`] }, command: "" } as unknown as Plan;
+  const line = { journal: "j", commit: "c", fingerprint: "f", milliseconds: 5 };
+  const runs = [
+    { ...line, key: "known", planned: { point: 3, seed: 7 }, metrics: { a: 0 } },
+    { ...line, key: "unknown", planned: null, metrics: { b: 2, a: 1 } },
+  ] as OlderRun[];
+  expect(writeOlderRuns(runs, plan, "sizes", folder)[1]).toContain("point and seed of 1 run are unknown");
+  expect(readFileSync(join(folder, "sizes.older-runs.csv"), "utf8").trim().split("\n")).toEqual([
+    "journal,commit,key,point,seed,fingerprint,milliseconds,a,b",
+    "j,c,known,nodes=3,7,f,5,0,",
+    "j,c,unknown,,,f,5,1,2",
+  ]);
 });

@@ -1,44 +1,29 @@
 import { type MetricName, metrics } from "../../../src/scenario/metrics/catalog.ts";
 import type { Axis, PointLevels } from "../../../src/scenario/sweep/sweep.ts";
+import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
+import { sweepStatistics } from "../../../src/studies/sweep/report/statistics.ts";
 import type { FailedSweepRun, SweepResult } from "../../../src/studies/sweep/report/sweep.ts";
 
-/** Numbers that stand in a scenario as they are. */
-export function numbers(name: string, levels: readonly number[], traits: Partial<Axis> = {}): Axis {
-  return {
-    name,
-    paths: [name],
-    levels: levels.map((number) => ({ label: `${number}`, values: [`${number}`], number })),
-    scale: "linear",
-    unit: "count",
-    ...traits,
-  };
+/** Words, under one path. */
+export function names(name: string, labels: readonly string[], traits: Partial<Axis> = {}): Axis {
+  const levels = labels.map((label) => ({ label, values: [label], number: null }));
+  return { name, paths: [name], levels, scale: "names", unit: "count", ...traits };
 }
 
-/** Words, under one path. */
-export function names(name: string, levels: readonly string[], traits: Partial<Axis> = {}): Axis {
-  return {
-    name,
-    paths: [name],
-    levels: levels.map((label) => ({ label, values: [label], number: null })),
-    scale: "names",
-    unit: "count",
-    ...traits,
-  };
+/** Numbers that stand in a scenario as they are. */
+export function numbers(name: string, values: readonly number[], traits: Partial<Axis> = {}): Axis {
+  const levels = values.map((number) => ({ label: `${number}`, values: [`${number}`], number }));
+  return names(name, [], { levels, scale: "linear", ...traits });
 }
 
 /** Several paths that advance together: for each label the values of the paths. */
-export function together(name: string, paths: readonly string[], levels: Record<string, readonly string[]>): Axis {
-  return {
-    name,
-    paths,
-    levels: Object.entries(levels).map(([label, values]) => ({ label, values, number: null })),
-    scale: "names",
-    unit: "count",
-  };
+export function together(name: string, paths: readonly string[], byLabel: Record<string, readonly string[]>): Axis {
+  const levels = Object.entries(byLabel).map(([label, values]) => ({ label, values, number: null }));
+  return names(name, [], { paths, levels });
 }
 
 /** Every point of the grid; the last axis runs fastest. */
-export function gridOf(axes: readonly Axis[]): PointLevels[] {
+function gridOf(axes: readonly Axis[]): PointLevels[] {
   return axes.reduce<PointLevels[]>(
     (points, { levels }) => points.flatMap((point) => levels.map((_, level) => [...point, level])),
     [[]],
@@ -83,6 +68,9 @@ export function makeSweep(
       }),
   };
 }
+
+export const analysisOf = (...made: Parameters<typeof makeSweep>) => analyseSweep(makeSweep(...made));
+export const statisticsOf = (...made: Parameters<typeof makeSweep>) => sweepStatistics(makeSweep(...made));
 
 /** Shares that are 1 in a healthy run. */
 const whole: readonly string[] = ["membership.share", "dissemination.delivered"];

@@ -7,7 +7,9 @@ import { sweepJson } from "../../../src/studies/sweep/report/json.ts";
 import { runsTable } from "../../../src/studies/sweep/report/runs-table.ts";
 import { sweepPage } from "../../../src/studies/sweep/report/sweep-page.ts";
 import { sweepTerminal } from "../../../src/studies/sweep/report/terminal.ts";
+import { formatPoint } from "../../../src/studies/sweep/report/words.ts";
 import { madeSweeps } from "./made-sweeps.ts";
+import { names, numbers } from "./support.ts";
 
 const cases = Object.entries(madeSweeps).map(([name, make]) => ({ name, make }));
 const options = {
@@ -23,7 +25,6 @@ it("has readable JSON", async () => {
   const whole = JSON.parse(sweepJson(analyseSweep(madeSweeps.incomplete!())));
   const isDrawn = (name: string) => whole.drawn.includes(name);
   // Twenty metrics read like two.
-  for (const part of [whole, ...whole.points]) delete part.figures;
   whole.metrics = whole.metrics.filter(({ name }: { name: string }) => isDrawn(name));
   whole.points.length = 2;
   whole.scorecard.rows.length = 1;
@@ -72,3 +73,17 @@ function readCsvLine(line: string): string[] {
   const cells = [...line.slice(0, -1).matchAll(/(?:^|,)(?:"((?:[^"]|"")*)"|([^",]*))/g)];
   return cells.map(([, quoted, bare]) => (quoted === undefined ? bare! : quoted.replaceAll('""', '"')));
 }
+
+const nodes = numbers("cluster.nodes", [27]);
+const stamps = names("stamps", ["full", "delta"]);
+const delay = numbers("delay", [0, 5]);
+
+it("names a point by the axes that distinguish it", () => {
+  expect(formatPoint({ axes: [nodes, stamps, delay] }, [0, 1, 0])).toBe("stamps delta · delay 0");
+  expect(formatPoint({ axes: [nodes, stamps, delay] }, [0, 1, null])).toBe("stamps delta");
+  expect(formatPoint({ axes: [nodes, stamps] }, [0, null])).toBe("");
+});
+
+it("names a single point by all axes", () => {
+  expect(formatPoint({ axes: [nodes, names("stamps", ["full"])] }, [0, 0])).toBe("cluster.nodes 27 · stamps full");
+});

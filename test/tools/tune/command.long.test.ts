@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { meanBy } from "../../../src/kernel/sum.ts";
 import { createInlineSimulator } from "../../../src/runner/threads/inline-simulator.ts";
 import type { Simulator } from "../../../src/runner/threads/simulator.ts";
 import { tune } from "../../../src/tools/tune/library.ts";
@@ -9,6 +10,11 @@ import { inTime, shellWords, star, starFolder, starScenario, tuned, tuneStar } f
 
 const least = ["--minimize", "bytes.total"];
 const best = ["protocol.options.delay=200 ms", "protocol.options.copies=1"];
+
+const set = (...settings: string[]) => settings.flatMap((setting) => ["--set", setting]);
+/** The search for the fewest bytes, with these settings. */
+const tuneLeast = (folder: string, ...settings: string[]) =>
+  gossipsim(folder, [...tuneStar, ...least, ...set(...settings)]);
 
 /** Notes the seeds that it runs; `before` may hold a run back. */
 function watched(seeds: number[], before: () => Promise<void> | void = () => {}) {
@@ -26,7 +32,7 @@ function watched(seeds: number[], before: () => Promise<void> | void = () => {})
 describe("tune", () => {
   test("prints the best settings that meet expect, their gain on new seeds, and a line that run takes", async () => {
     const folder = starFolder();
-    const { code, out, err } = await gossipsim(folder, [...tuneStar, ...least, "--set", "cluster.start.within=1 ms"]);
+    const { code, out, err } = await tuneLeast(folder, "cluster.start.within=1 ms");
     expect([code, err]).toEqual([
       0,
       expect.stringMatching(/copies +0, 1, 2, 3 \(now 3\)\n.*\nto do +at most 300 runs, about/),
@@ -35,25 +41,16 @@ describe("tune", () => {
     expect(out).toMatch(/payload +3\.5\d KiB 12× +30\d B\n/);
     expect(out).toMatch(/payload −91\.\d % \(−91\.\d % to −91\.\d %\)/);
     const line = /^ +to use it +(--set .*)$/m.exec(out)![1]!;
-    expect(shellWords(line)).toEqual(["cluster.start.within=1 ms", ...best].flatMap((one) => ["--set", one]));
+    expect(shellWords(line)).toEqual(set("cluster.start.within=1 ms", ...best));
     const result = JSON.parse(readFileSync(join(folder, "reports/star-tune/tuning.json"), "utf8"));
     expect(result).toMatchObject({
       format: "gossipsim-tuning/2",
       seeds: { search: [1, 2], confirmation: [1001, 1002, 1003] },
     });
-    const again = await gossipsim(folder, [
-      ...shellWords(result.recommended[0].command).slice(2),
-      "--json",
-      "--no-charts",
-      "--no-html",
-    ]);
-    const bytes = JSON.parse(again.out).runs.map(
-      (run: { metrics: Record<string, number> }) => run.metrics["bytes.total"],
-    );
-    expect([again.code, bytes.reduce((a: number, b: number) => a + b) / 3]).toEqual([
-      0,
-      result.recommended[0].metrics[0].mean,
-    ]);
+    const [{ command, metrics }] = result.recommended;
+    const again = await gossipsim(folder, [...shellWords(command).slice(2), "--json", "--no-charts", "--no-html"]);
+    const bytes = meanBy(JSON.parse(again.out).runs, (run) => run.metrics["bytes.total"]);
+    expect([again.code, bytes]).toEqual([0, metrics[0].mean]);
   });
 
   test("is the same in any order of runs, after an interrupt, and from the library", async () => {
@@ -84,17 +81,10 @@ describe("tune", () => {
 
   test("without expect, does not recommend a cluster that says nothing or leaves a node out", async () => {
     const folder = starFolder("tune: { protocol.options.copies: auto, protocol.options.reach: [1, 2] }");
-    const { code, out } = await gossipsim(folder, [...tuneStar, ...least]);
+    const { code, out } = await tuneLeast(folder);
     expect([code, /--set.*/.exec(out)![0]]).toEqual([0, "--set protocol.options.copies=1"]);
     expect(out).toMatch(/delivered +100 % +100 %\n[\s\S]*safeguards ruled out/);
-    const broken = await tuned(
-      folder,
-      ...least,
-      "--set",
-      "protocol.options.reach=1",
-      "--set",
-      "tune.protocol.options.reach=",
-    );
+    const broken = await tuned(folder, ...least, ...set("protocol.options.reach=1", "tune.protocol.options.reach="));
     expect(broken).toMatchObject({ code: 1, outcome: "infeasible", recommended: [] });
     expect(broken.nearest.requirements[0].finding).toContain("2 of 2 updates did not reach every node");
   });
@@ -103,10 +93,7 @@ describe("tune", () => {
     const reach = "tune: { protocol.options.reach: [0, 1, 2] }\n";
     const kept = await tuned(starFolder(`${reach}expect: { bytes.total: { max: 1 MiB } }`), ...least);
     expect(kept).toMatchObject({ code: 0, outcome: "unchanged", recommended: [] });
-    const { out } = await gossipsim(starFolder(`${reach}expect: { dissemination.delivered: { min: 50 % } }`), [
-      ...tuneStar,
-      ...least,
-    ]);
+    const { out } = await tuneLeast(starFolder(`${reach}expect: { dissemination.delivered: { min: 50 % } }`));
     expect(out).toMatch(/WARNING: .* delivered less: [\s\S]* --set protocol.options.reach=1\n/);
   });
 
@@ -116,7 +103,7 @@ describe("tune", () => {
     "dissemination.delivered: { min: 100 %, nodes: [2] }",
   ])("nor does %s, and the summary names the safeguard", async (limit) => {
     const folder = starFolder(`tune: { protocol.options.reach: [1, 2] }\nexpect: { ${limit} }`);
-    const { out } = await gossipsim(folder, [...tuneStar, ...least]);
+    const { out } = await tuneLeast(folder);
     expect(out.replace(/\s+/g, " ")).toMatch(
       /ruled out 1 candidate that looked better: dissemination\.delivered Keep the present/,
     );
@@ -157,13 +144,8 @@ describe("tune", () => {
     const block = "tune: { protocol.options.reach: [0, 1, 2] }\nexpect: { dissemination.incomplete: { max: 1 } }";
     const timed = await tuned(starFolder(block), "--minimize", "dissemination.t100");
     expect(timed.candidates.map(({ means }: { means: unknown }) => means === null)).toEqual([false, true, true]);
-    const most = await tuned(
-      starFolder(block),
-      "--maximize",
-      "dissemination.delivered",
-      "--set",
-      "protocol.options.reach=1",
-    );
+    const short = set("protocol.options.reach=1");
+    const most = await tuned(starFolder(block), "--maximize", "dissemination.delivered", ...short);
     expect(most.recommended[0]).toMatchObject({
       settings: ["protocol.options.reach=2"],
       metrics: [{ change: { relative: 1 } }, {}, {}, {}, {}, {}, {}],
@@ -172,7 +154,7 @@ describe("tune", () => {
 
   test("if nothing meets expect, shows the nearest and exits with 1", async () => {
     const folder = starFolder("expect: { dissemination.t100: { max: 5 ms } }");
-    const { code, out } = await gossipsim(folder, [...tuneStar, ...least, "--set", "protocol.options.delay=400 ms"]);
+    const { code, out } = await tuneLeast(folder, "protocol.options.delay=400 ms");
     expect(code).toBe(1);
     expect(out).toMatch(
       /✗ nearest fails dissemination\.t100\.max: 11\.\d ms, at most 5 ms.*NO SETTINGS tried meet expect\..*nearest .*delay=10 ms/s,
@@ -209,7 +191,7 @@ describe("tune", () => {
     const workload = "workload=[{ key: 'k:{node}', size: 8 B, from: [1, 2], at: 200 ms }]";
     const block =
       "expect: { dissemination.t100: { max: 1 s, share: 45 %, over: mean } }\ntune: { protocol.options.copies: [1] }";
-    const { code, out } = await gossipsim(starFolder(block), [...tuneStar, ...least, "--set", workload]);
+    const { code, out } = await tuneLeast(starFolder(block), workload);
     expect([code, out.replace(/\s+/g, " ")]).toEqual([
       0,
       expect.stringMatching(/3 of 6 updates .* confidence at least 8\.47 %: too near the limit to show 45 %/),
@@ -307,17 +289,8 @@ describe("tune", () => {
     expect((await gossipsim(folder, ["init", "--template", "least-bandwidth"])).out).toContain(
       "gossipsim tune scenario.yaml",
     );
-    const run = await gossipsim(folder, [
-      "run",
-      "scenario.yaml",
-      "--seed",
-      "1",
-      "--json",
-      "--no-charts",
-      "--no-html",
-      "--set",
-      "protocol.retransmitMult=1",
-    ]);
+    const line = "run scenario.yaml --seed 1 --json --no-charts --no-html --set protocol.retransmitMult=1";
+    const run = await gossipsim(folder, line.split(" "));
     const [{ subject, finding }] = JSON.parse(run.out).verdicts;
     expect([run.code, subject]).toEqual([1, "dissemination.t100 within 2 s from 5 s to 15 s"]);
     const confirm = /confirm: (\d+)/.exec(readFileSync(join(folder, "scenario.yaml"), "utf8"))![1];

@@ -2,15 +2,17 @@ import { expect, test } from "vitest";
 import { isGain, tuningScorecard, warningsOn } from "../../../src/tools/tune/plan/result.ts";
 import { scenarioOf } from "../../measure/support.ts";
 
+const runsWith = (name: string, values: readonly (number | null)[]) =>
+  values.map((value, seed) => ({ seed, metrics: { [name]: value } }));
+const memberlist = { duration: "9 s", cluster: { nodes: 3 }, protocol: { preset: "memberlist-lan" } };
+
 test.each([
   [[1e9, 1.5e9], []],
   [[1e9, null], ["membership is incomplete at the end of 1 of 2 seeds (0 with the present settings)"]],
 ])("settings with the membership times %j get the warnings %j", (times, warnings) => {
-  const scenario = scenarioOf({ duration: "9 s", cluster: { nodes: 3 }, protocol: { preset: "memberlist-lan" } });
-  const runsWith = (all) => all.map((time, seed) => ({ seed, metrics: { "membership.time": time } }));
-  expect(
-    warningsOn({ scenario, objectives: [] }, ["protocol.retransmitMult=1"], runsWith(times), runsWith([1e9, 1e9])),
-  ).toEqual(warnings);
+  const plan = { scenario: scenarioOf(memberlist), objectives: [] };
+  const [runs, usual] = [times, [1e9, 1e9]].map((all) => runsWith("membership.time", all));
+  expect(warningsOn(plan, ["protocol.retransmitMult=1"], runs, usual)).toEqual(warnings);
 });
 
 test.each([
@@ -18,15 +20,8 @@ test.each([
   [[0, 0], [0, 0], 1],
 ])("with splits of %j before and %j after, a new rejoin interval gets %i warnings", (before, after, count) => {
   const faults = [{ at: "2 s", for: "3 s", partition: [[1], [2, 3]] }];
-  const scenario = scenarioOf({
-    duration: "9 s",
-    cluster: { nodes: 3 },
-    protocol: { preset: "memberlist-lan" },
-    faults,
-  });
-  const [usual, runs] = [before, after].map((all) =>
-    all.map((split, seed) => ({ seed, metrics: { "recovery.split": split } })),
-  );
+  const scenario = scenarioOf({ ...memberlist, faults });
+  const [usual, runs] = [before, after].map((all) => runsWith("recovery.split", all));
   expect(warningsOn({ scenario, objectives: [] }, ["protocol.rejoinInterval=1s"], runs, usual)).toHaveLength(count);
 });
 
@@ -55,6 +50,7 @@ test.each([
   ["maximize", "protocol.rounds", [1002, 1003, 1004], true],
   ["minimize", "dissemination.published", [998, 997, 996], true],
 ])("to %s %s from 1000, %j is a gain: %s", (direction, name, values, expected) => {
-  const runsWith = (all) => all.map((value, seed) => ({ seed, metrics: { [name]: value } }));
-  expect(isGain({ metric: { name }, direction }, runsWith(values), runsWith([1000, 1000, 1000]))).toBe(expected);
+  expect(isGain({ metric: { name }, direction }, runsWith(name, values), runsWith(name, [1000, 1000, 1000]))).toBe(
+    expected,
+  );
 });

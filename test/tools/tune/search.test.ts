@@ -39,6 +39,8 @@ function problemOf({ sizes, costs, excess = () => -1, isValid = () => true, budg
   return { problem, runs };
 }
 
+const searched = (landscape: Landscape) => searchSettings(problemOf(landscape).problem, 1);
+
 /** The cheapest box with a volume of 100: the optimum lies on a curved limit. */
 const box: Landscape = {
   sizes: [12, 12, 12],
@@ -74,7 +76,7 @@ describe("the search", { tags: "slow" }, () => {
   test("retreats to a safer finalist when new seeds are harder", async () => {
     const excess = (levels: Levels, stage: SearchStage) =>
       box.excess!(levels, stage, 1) + (stage === "search" ? 0 : 0.25);
-    const { race, finalists } = await searchSettings(problemOf({ ...box, excess, budget: 250 }).problem, 1);
+    const { race, finalists } = await searched({ ...box, excess, budget: 250 });
     expect(finalists.length).toBeGreaterThan(1);
     expect(finalists.map((one) => race.isConfirmed(one))).toEqual(finalists.map((one) => one === finalists.at(-1)));
     // The best that passes costs 28.
@@ -84,17 +86,14 @@ describe("the search", { tags: "slow" }, () => {
   test("completes sound candidates when the cheapest fail only on their last seeds", async () => {
     const costs = ([a, b]: Levels) => [(1 + a!) * (100 + b!)];
     const excess = ([a]: Levels, _: SearchStage, seeds: number) => (a === 0 && seeds > 2 ? 2 : -1);
-    const { race, finalists } = await searchSettings(
-      problemOf({ sizes: [4, 12], costs, excess, budget: 100 }).problem,
-      1,
-    );
+    const { race, finalists } = await searched({ sizes: [4, 12], costs, excess, budget: 100 });
     expect(finalists.map((one) => [one.levels[0], race.isConfirmed(one)])).toEqual([[1, true]]);
   });
 
   test("after two finalists have failed, leaves what they have in common", async () => {
     const costs = ([a, b]: Levels) => [(1 + a!) * (10 + b!)];
     const excess = ([a]: Levels, stage: SearchStage) => (a === 0 && stage === "confirmation" ? 2 : -1);
-    const { finalists } = await searchSettings(problemOf({ sizes: [4, 9], costs, excess, budget: 150 }).problem, 1);
+    const { finalists } = await searched({ sizes: [4, 9], costs, excess, budget: 150 });
     expect(finalists.map(({ levels }) => levels[0])).toEqual([0, 0, 1]);
   });
 
@@ -108,23 +107,20 @@ describe("the search", { tags: "slow" }, () => {
 
   test("names the nearest on all seeds when nothing meets the requirements", async () => {
     const excess = ([a, b]: Levels) => 0.1 + 0.05 * (Math.abs(a! - 4) + Math.abs(b! - 7));
-    const { nearest, finalists } = await searchSettings(
-      problemOf({ ...box, sizes: [12, 12], costs: () => [1], excess, budget: 100 }).problem,
-      1,
-    );
+    const { nearest, finalists } = await searched({ ...box, sizes: [12, 12], costs: () => [1], excess, budget: 100 });
     expect([nearest?.levels, nearest?.search.seeds, finalists]).toEqual([[4, 7], 5, []]);
   });
 
   test("confirms points along the whole Pareto front", async () => {
     const costs = ([a, b]: Levels) => [1 + a!, 12 - a!].map((cost) => cost * (1 + Math.abs(b! - 2)));
-    const { finalists } = await searchSettings(problemOf({ sizes: [12, 8], costs, budget: 300 }).problem, 1);
+    const { finalists } = await searched({ sizes: [12, 8], costs, budget: 300 });
     expect(finalists.map(({ levels }) => levels[1])).toEqual(Array(7).fill(2));
     expect(finalists.map(({ levels }) => levels[0])).toEqual(expect.arrayContaining([0, 11]));
   });
 
   test("spreads over a front on a small budget, also where a setting has no effect", async () => {
     const costs = ([a]: Levels) => [1 + a!, 12 - a!];
-    const { finalists } = await searchSettings(problemOf({ sizes: [12, 6], costs, budget: 120 }).problem, 1);
+    const { finalists } = await searched({ sizes: [12, 6], costs, budget: 120 });
     // The present settings are the other end.
     const found = [...finalists.map(({ levels }) => levels[0]!).sort((a, b) => a - b), 11];
     expect(found[0]).toBe(0);
