@@ -33,16 +33,12 @@ export function parseBaselineTable(text: string): BaselineTable {
     const isWhole = cells.length === head.cells.length && !numbers.some(Number.isNaN);
     if (!isWhole && cells.length > 1)
       throw new BaselineError(`line ${number} does not fit the head of the table`, false);
+    const stored = (index: number) => (values[index]?.startsWith(">") ? values[index] : (numbers[index + 2] ?? null));
     const run: RecordedRun = {
       seed: Number(seed),
       fingerprint,
       course: { events: Number(events), marks: "" },
-      ...storedMetrics(
-        metrics.map((name, index) => [
-          name,
-          values[index]?.startsWith(">") ? values[index] : (numbers[index + 2] ?? null),
-        ]),
-      ),
+      ...storedMetrics(metrics.map((name, index) => [name, stored(index)])),
     };
     const runs = [...(records.get(scenario)?.runs ?? []), ...(isWhole ? [run] : [])];
     records.set(scenario, { scenario, settings, runs });

@@ -7,6 +7,7 @@ import { comparisonRows } from "../compare/comparison-text.ts";
 import { countOf, describeMetric } from "../format.ts";
 import { allowanceAdvice } from "../health/defect.ts";
 import { visibleLine, visibleText } from "../safe-text.ts";
+import type { BaselineComparison } from "./baseline-comparison.ts";
 import { type CheckedScenario, failingMetrics, failsCheck, outcomeOf, type Recording } from "./checked.ts";
 import { type Details, detailsOf } from "./details.ts";
 import { formatChange, headline } from "./headline.ts";
@@ -42,7 +43,6 @@ export function checkedJunit(all: readonly CheckedScenario[], recording: Recordi
 /** A test case as the XML builder takes it, with at most one of `failure`, `error` and `skipped`. */
 interface Case {
   readonly "@name": string;
-  readonly "@classname": string;
   readonly failure?: Result;
   readonly error?: Result;
   readonly skipped?: Result;
@@ -70,9 +70,7 @@ function sums(cases: readonly Case[]) {
   };
 }
 
-type CaseOfSuite = Omit<Case, "@classname">;
-
-function cases(checked: CheckedScenario, recording: Recording): CaseOfSuite[] {
+function cases(checked: CheckedScenario, recording: Recording): Case[] {
   const { expectations, failed } = checked;
   if (outcomeOf(checked) !== "failed")
     return [...expectationCases(checked), ...healthCases(checked), ...baselineCases(checked, recording)];
@@ -87,14 +85,14 @@ function cases(checked: CheckedScenario, recording: Recording): CaseOfSuite[] {
   ];
 }
 
-function healthCases({ defects = [] }: CheckedScenario): CaseOfSuite[] {
+function healthCases({ defects = [] }: CheckedScenario): Case[] {
   return defects.slice(0, 1).map(({ words }) => ({
     "@name": "health",
     failure: { "@type": "health", "@message": `broken: ${words}`, "#text": allowanceAdvice(defects) },
   }));
 }
 
-function expectationCases({ expectations }: CheckedScenario): CaseOfSuite[] {
+function expectationCases({ expectations }: CheckedScenario): Case[] {
   const names = expectationNames(expectations);
   return expectations.map(({ met, words }, index) => {
     const result = met
@@ -113,7 +111,7 @@ function expectationNames(expectations: CheckedScenario["expectations"]): string
   });
 }
 
-function baselineCases(checked: CheckedScenario, recording: Recording): CaseOfSuite[] {
+function baselineCases(checked: CheckedScenario, recording: Recording): Case[] {
   const { comparison } = checked;
   if (comparison === null) {
     const message = recording === "none" ? "not compared with a baseline" : "there was no baseline to compare with";
@@ -124,7 +122,7 @@ function baselineCases(checked: CheckedScenario, recording: Recording): CaseOfSu
   if (comparison.gate !== undefined) return gateCases(comparison.gate, checked, recording);
   const { changes, unpaired, verdict } = comparison;
   const isHeld = recording === "none" && verdict === "changed";
-  const metrics = groups.map((group): CaseOfSuite => {
+  const metrics = groups.map((group): Case => {
     const moved = changes.filter(({ metric }) => groupOf(metric.name) === group);
     if (moved.length === 0) return { "@name": `baseline: ${group}` };
     const table = `${comparisonRows(moved).join("\n")}\n`;
@@ -136,12 +134,12 @@ function baselineCases(checked: CheckedScenario, recording: Recording): CaseOfSu
   const strangers = { "@message": `on one side only: ${unpaired.join(", ")}` };
   return [
     ...metrics,
-    courseCase(checked, detailsOf(checked, recording), isHeld),
+    courseCase(comparison, detailsOf(checked, recording), isHeld),
     ...(unpaired.length === 0 ? [] : [{ "@name": "baseline: metrics not compared", skipped: strangers }]),
   ];
 }
 
-function experimentCase(checked: CheckedScenario, recording: Recording): CaseOfSuite {
+function experimentCase(checked: CheckedScenario, recording: Recording): Case {
   const [name, message] = [{ "@name": "baseline: experiment" }, { "@message": headline(checked, recording) }];
   if (recording !== "none" || !failsCheck(checked, recording)) return { ...name, skipped: message };
   const text = `${detailLines(checked, recording, true).join("\n")}\n`;
@@ -149,13 +147,9 @@ function experimentCase(checked: CheckedScenario, recording: Recording): CaseOfS
 }
 
 /** The case that says where the runs diverge. It also has the summary, since many readers open only one case. */
-function courseCase(
-  { comparison }: CheckedScenario,
-  { verdict, more, commands }: Details,
-  isHeld: boolean,
-): CaseOfSuite {
+function courseCase(comparison: BaselineComparison, { verdict, more, commands }: Details, isHeld: boolean): Case {
   const name = { "@name": courseName };
-  if (comparison === null || (comparison.divergences.length === 0 && verdict.length === 1)) return name;
+  if (comparison.divergences.length === 0 && verdict.length === 1) return name;
   const words = formatChange(comparison);
   const text = `${[...verdict, ...more, ...commands].join("\n")}\n`;
   if (!isHeld || comparison.divergences.length === 0) return { ...name, "system-out": text };
@@ -163,18 +157,14 @@ function courseCase(
 }
 
 /** A case for each metric under a threshold. An undecided one never counts as passed: it fails or is skipped. */
-function gateCases({ metrics }: GateResult, checked: CheckedScenario, recording: Recording): CaseOfSuite[] {
+function gateCases({ metrics }: GateResult, checked: CheckedScenario, recording: Recording): Case[] {
   const failing = failingMetrics(checked, recording);
   const text = `${detailLines(checked, recording, true).join("\n")}\n`;
   return metrics.map((judged) => {
     const { metric, before, after } = judged;
     const name = { "@name": `threshold: ${metric.name}` };
-    const change = [
-      before && after !== null ? formatRelative({ relative: (after - before) / Math.abs(before) }) : "",
-      formatNoise(judged),
-    ]
-      .join(" ")
-      .trim();
+    const size = before && after !== null ? formatRelative({ relative: (after - before) / Math.abs(before) }) : "";
+    const change = `${size} ${formatNoise(judged)}`.trim();
     const isCompared = checked.comparison?.experiment === undefined || judged.result === "worse";
     const message = `${isCompared ? formatResult(judged, checked.seeds.length) : "not compared"}: ${describeMetric(metric, before)} → ${describeMetric(metric, after)}${change && ` (${change})`}`;
     if (failing.includes(judged))

@@ -47,18 +47,8 @@ export function attribute({ changes }: Comparison): Attribution[] {
       parts: partsOf("bytes.wire").filter(({ metric }) => metric.name !== "wire.protobuf"),
       keys: [],
     },
-    {
-      area: "time",
-      total: null,
-      parts: those(isSpeed).sort(byShare),
-      keys: [],
-    },
-    {
-      area: "overlay",
-      total: null,
-      parts: those(({ name }) => isOf(name, "connections", "overlay", "hops")).sort(byShare),
-      keys: [],
-    },
+    { area: "time", total: null, parts: those(isSpeed).sort(byShare), keys: [] },
+    { area: "overlay", total: null, parts: those(isOfOverlay).sort(byShare), keys: [] },
   ];
   const transports = those(({ name }) => transportMetrics.includes(name)).sort(byAmount);
   return areas
@@ -68,6 +58,10 @@ export function attribute({ changes }: Comparison): Attribution[] {
 
 function isSpeed({ name, unit }: Change["metric"]): boolean {
   return traitsOf(name).reach !== undefined || (unit === "ns" && isOf(name, "membership", "settling", "age"));
+}
+
+function isOfOverlay({ name }: Change["metric"]): boolean {
+  return isOf(name, "connections", "overlay", "hops");
 }
 
 function byAmount(a: Change, b: Change): number {

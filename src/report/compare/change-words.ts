@@ -36,7 +36,7 @@ export function formatRelative({ relative }: Pick<Change, "relative">): string {
 /** `+1.24 %`, `> +900 %`; the difference itself where there is nothing to relate it to, or a value comes or goes. */
 export function changeSize(change: Change): string {
   const relative = relativeOf(change);
-  return relative === "" || comesOrGoes(change) ? formatDifference(change) : relative;
+  return relative === "" || comesOrGoes(change) ? formatDifference({ ...change, interval: null }) : relative;
 }
 
 /** Whether some seed has a value on one side only. */

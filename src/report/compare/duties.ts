@@ -20,6 +20,8 @@ export interface Lapse {
   readonly words: string;
 }
 
+type Runs = readonly RunMetrics[];
+
 interface Duty extends Pick<Lapse, "metric" | "duty"> {
   /** Higher is better. Null where a run does not tell. */
   readonly scoreOf?: (run: RunMetrics) => number | null;
@@ -119,8 +121,8 @@ const duties: readonly Duty[] = [
 ];
 
 /** The updates of one kind of key or, without a pattern, of all. */
-function updateDuty(pattern: string | null, runs: readonly RunMetrics[], others: readonly RunMetrics[]): Duty {
-  const seenIn = (side: readonly RunMetrics[]) => 1 - meanBy(side, ({ metrics }) => metrics["workload.overtaken"] ?? 0);
+function updateDuty(pattern: string | null, runs: Runs, others: Runs): Duty {
+  const seenIn = (side: Runs) => 1 - meanBy(side, ({ metrics }) => metrics["workload.overtaken"] ?? 0);
   // Updates that were overwritten before any node saw them are not missed.
   const needed = Math.min(1, seenIn(others) / seenIn(runs));
   return {
@@ -139,7 +141,7 @@ function updateDuty(pattern: string | null, runs: readonly RunMetrics[], others:
 }
 
 /** Kinds that only one side has are assumed to be renamed, so their total updates are compared. */
-function renamedDuties(runs: readonly RunMetrics[], others: readonly RunMetrics[]): Duty[] {
+function renamedDuties(runs: Runs, others: Runs): Duty[] {
   const [is, was] = [kindsWith("workload.updates", runs), kindsWith("workload.updates", others)];
   const [added, gone] = [is.filter((kind) => !was.includes(kind)), was.filter((kind) => !is.includes(kind))];
   if (added.length === 0 || gone.length === 0) return [];
@@ -153,10 +155,10 @@ function renamedDuties(runs: readonly RunMetrics[], others: readonly RunMetrics[
 }
 
 /** What nodes hold of one kind of key or, without a pattern, of all. A renamed kind only counts among all. */
-function storeDuties(pattern: string | null, runs: readonly RunMetrics[], others: readonly RunMetrics[]): Duty[] {
+function storeDuties(pattern: string | null, runs: Runs, others: Runs): Duty[] {
   const nameOf = (name: string) => `readable.${name}${pattern === null ? "" : `.${pattern}`}`;
   const keys = pattern === null ? "keys" : `keys of ${pattern}`;
-  const growthOf = (side: readonly RunMetrics[]) => meanBy(side, ({ metrics }) => metrics[nameOf("growth")] ?? 0);
+  const growthOf = (side: Runs) => meanBy(side, ({ metrics }) => metrics[nameOf("growth")] ?? 0);
   const bounded: Duty = {
     metric: nameOf("growth"),
     duty: "converged",
@@ -180,8 +182,8 @@ function storeDuties(pattern: string | null, runs: readonly RunMetrics[], others
 }
 
 /** The share of gauges that converged stays whole when one of several vanishes. A renamed gauge keeps their number. */
-function gaugeDuties(runs: readonly RunMetrics[], others: readonly RunMetrics[]): Duty[] {
-  const gaugesOf = (side: readonly RunMetrics[]) => Object.keys(side[0]?.metrics ?? {}).filter(isGaugeTime);
+function gaugeDuties(runs: Runs, others: Runs): Duty[] {
+  const gaugesOf = (side: Runs) => Object.keys(side[0]?.metrics ?? {}).filter(isGaugeTime);
   const [is, was] = [gaugesOf(runs), gaugesOf(others)];
   const gone = is.length > 0 && is.length < was.length ? was.filter((name) => !is.includes(name)) : [];
   return gone.map((metric) => ({
@@ -194,7 +196,7 @@ function gaugeDuties(runs: readonly RunMetrics[], others: readonly RunMetrics[])
 }
 
 /** The duties in which `runs` fell short of `others`, by more than chance explains. */
-export function lapsesOf(runs: readonly RunMetrics[], others: readonly RunMetrics[]): Lapse[] {
+export function lapsesOf(runs: Runs, others: Runs): Lapse[] {
   return findLapses(
     runs,
     others,
@@ -203,7 +205,7 @@ export function lapsesOf(runs: readonly RunMetrics[], others: readonly RunMetric
 }
 
 /** Large drops in what was published or can be read, which must not pass for "ok" even where the seeds cannot prove them. */
-export function suspectedLapses(runs: readonly RunMetrics[], others: readonly RunMetrics[]): Lapse[] {
+export function suspectedLapses(runs: Runs, others: Runs): Lapse[] {
   return findLapses(runs, others, (is, was, { duty, metric, slack }) => {
     if (duty !== "published" && metric !== "readable.keys") return false;
     // Among many rare kinds, some drop by chance.
@@ -226,8 +228,8 @@ export function lesserOutput(runs: readonly SeededRun[], others: readonly Seeded
 }
 
 function findLapses(
-  ownRuns: readonly RunMetrics[],
-  otherRuns: readonly RunMetrics[],
+  ownRuns: Runs,
+  otherRuns: Runs,
   isLess: (is: readonly number[], was: readonly number[], duty: Duty) => boolean,
 ): Lapse[] {
   const [runs, others] = withCoveredKindsMerged(ownRuns, otherRuns);
@@ -269,24 +271,18 @@ const counts = ["workload.updates", "warmup.updates", "readable.keys", "readable
  * Both sides, with the kinds of key that only one has counted under a pattern that the other has them in. The same key
  * is a kind of its own where the workload spells it out, as `load:1`, and part of `load:*` where it does not.
  */
-function withCoveredKindsMerged<Run extends RunMetrics>(
-  runs: readonly Run[],
-  others: readonly Run[],
-): readonly [runs: readonly Run[], others: readonly Run[]] {
-  const mergedWith = (side: readonly Run[], other: readonly Run[]): readonly Run[] =>
+function withCoveredKindsMerged(runs: Runs, others: Runs): readonly [runs: Runs, others: Runs] {
+  const mergedWith = (side: Runs, other: Runs): Runs =>
     coveredKinds(side, other).reduce((all, { kinds, pattern }) => all.map((run) => merged(run, kinds, pattern)), side);
   return [mergedWith(runs, others), mergedWith(others, runs)];
 }
 
 /** The kinds that only `runs` have, by the pattern under which `others` have their keys. */
-function coveredKinds(
-  runs: readonly RunMetrics[],
-  others: readonly RunMetrics[],
-): { pattern: string; kinds: string[] }[] {
+function coveredKinds(runs: Runs, others: Runs): { pattern: string; kinds: string[] }[] {
   const known = patternsOf("workload.updates", others).sort((a, b) => b.length - a.length);
   const own = patternsOf("workload.updates", runs).filter((kind) => !known.includes(kind));
   const narrowest = new Map(own.map((kind) => [kind, known.find((pattern) => wildcard(pattern)(kind))]));
-  const keysOf = (side: readonly RunMetrics[], kind: string): number =>
+  const keysOf = (side: Runs, kind: string): number =>
     meanBy(side, ({ metrics }) => metrics[`readable.keys.${kind}`] ?? 0);
   return known.flatMap((pattern) => {
     const kinds = own.filter((kind) => narrowest.get(kind) === pattern);
@@ -296,7 +292,7 @@ function coveredKinds(
   });
 }
 
-function merged<Run extends RunMetrics>(run: Run, kinds: readonly string[], pattern: string): Run {
+function merged(run: RunMetrics, kinds: readonly string[], pattern: string): RunMetrics {
   const metrics = { ...run.metrics };
   const published = [pattern, ...kinds].filter((kind) => metrics[`workload.updates.${kind}`]).length;
   if (metrics["workload.kinds"] && published > 1) metrics["workload.kinds"] -= published - 1;

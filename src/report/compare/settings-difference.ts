@@ -33,12 +33,9 @@ export function settingsDifferences(
     });
   const [a, b] = [leaves(before), leaves(after)];
   const paths = [...new Set([...a.keys(), ...b.keys()])].filter((path) => path !== "network.remarks");
-  return (
-    paths
-      // A list that gains its first items is described by those.
-      .filter((path) => (a.get(path) ?? "[]") !== (b.get(path) ?? "[]"))
-      .map((path) => ({ path, before: a.get(path) ?? "nothing", after: b.get(path) ?? "nothing" }))
-  );
+  // A list that gains its first items is described by those.
+  const changed = paths.filter((path) => (a.get(path) ?? "[]") !== (b.get(path) ?? "[]"));
+  return changed.map((path) => ({ path, before: a.get(path) ?? "nothing", after: b.get(path) ?? "nothing" }));
 }
 
 /** For people, with one line for a fault that comes or goes. The JSON keeps the plain values. */

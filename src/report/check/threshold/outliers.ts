@@ -7,6 +7,8 @@ import type { RecordedRun } from "../../run/record.ts";
 import { finiteValue, isUnfinished, signOf } from "../../scorecard/rule.ts";
 import { iqmMetric } from "../../scorecard/typical-time.ts";
 
+type Runs = readonly RecordedRun[];
+
 /** A seed far outside everything that the baseline saw. */
 export interface Outlier {
   readonly seed: number;
@@ -18,12 +20,7 @@ export interface Outlier {
 }
 
 /** Finds the seeds far beyond the baseline, since a regression in a few seeds hardly moves the mean. */
-export function outliersOf(
-  metric: RecordedMetric,
-  threshold: number,
-  before: readonly RecordedRun[],
-  after: readonly RecordedRun[],
-): Outlier[] {
+export function outliersOf(metric: RecordedMetric, threshold: number, before: Runs, after: Runs): Outlier[] {
   const { name } = metric;
   // Nothing is worse than a seed that never finished.
   if (before.some((run) => isUnfinished(run, name))) return [];
@@ -57,8 +54,8 @@ function limitOf(
   { name, unit, worse }: RecordedMetric,
   threshold: number,
   seen: Range,
-  before: readonly RecordedRun[],
-  after: readonly RecordedRun[],
+  before: Runs,
+  after: Runs,
 ): number {
   const beyond = (worst: number, share: number) =>
     worst + Math.max(Math.max(share, threshold) * Math.abs(worst), worst - seen.best);
@@ -80,6 +77,6 @@ export function maximumOf(name: string): string {
   return statistic === "p50" || ofAllKinds(name) === iqmMetric ? `${distribution}.max` : ofAllKinds(name);
 }
 
-export function valuesOf(runs: readonly RecordedRun[], name: string): number[] {
+export function valuesOf(runs: Runs, name: string): number[] {
   return runs.map((run) => finiteValue(run, name)).filter((value) => value !== null);
 }
