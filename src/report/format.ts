@@ -1,6 +1,7 @@
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../kernel/units.ts";
 import { formatGaugeValue } from "../measure/gauges/gauge.ts";
 import type { Summary } from "../measure/stats/statistics.ts";
+import type { Distribution } from "../scenario/distribution.ts";
 import { metricByName, traitsOf } from "../scenario/metrics/catalog.ts";
 import { gaugeIn } from "../scenario/metrics/gauge-settings.ts";
 import type { Metric, MetricUnit, Statistic } from "../scenario/metrics/metric.ts";
@@ -44,6 +45,19 @@ export function describeMetric(
 export function formatStatistic(summary: Summary<number>, statistic: Statistic, unit: MetricUnit): string | null {
   const value = summary[statistic];
   return value === null ? null : formatMetric(value, unit, summary.censored?.includes(statistic));
+}
+
+/** A quantity, or what it is drawn from: `20 s`, `1 s to 3 s`, `20 s on average (exponential)`. */
+export function formatQuantity(quantity: number | Distribution, format: (value: number) => string): string {
+  if (typeof quantity === "number") return format(quantity);
+  switch (quantity.kind) {
+    case "uniform":
+      return `${format(quantity.min)} to ${format(quantity.max)}`;
+    case "exponential":
+      return `${format(quantity.mean)} on average (exponential)`;
+    case "lognormal":
+      return `${format(quantity.mean)} on average (log-normal with sigma ${quantity.sigma})`;
+  }
 }
 
 /** What a null under that name means. */

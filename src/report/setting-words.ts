@@ -71,14 +71,10 @@ function wordsOf(value: unknown): string {
     return String(value ?? "").replace(/^([\d.]+)(%|[nuµm]?s|min|h|[kKMG]?i?(?:B|bit)(?:\/s)?)$/, "$1 $2") || "none";
   const entries = Object.entries(value);
   const fault = entries.find(([key]) => "at" in value && /^(?:crash|stop|powerOff|pause|partition)$/.test(key));
-  if (fault)
-    return faultWords(
-      fault,
-      entries.filter((entry) => entry !== fault),
-    );
+  const others = (named?: Entry) => entries.filter((entry) => entry !== named);
+  if (fault) return faultWords(fault, others(fault));
   const head = entries.find(([key]) => namingKeys.includes(key));
-  const rest = entries
-    .filter((entry) => entry !== head)
+  const rest = others(head)
     .map(([key, inner]) => counted(fieldTitle(key), wordsOf(inner)) ?? `${fieldTitle(key)} ${wordsOf(inner)}`)
     .join(", ");
   return head ? wordsOf(head[1]) + (rest && ` (${rest})`) : rest || "defaults";

@@ -15,8 +15,7 @@ const maxNames = 3;
 export function sharedCauses(sides: readonly SideCauses[]): string[] {
   const kinds = new Map<string, Map<SideCauses, string>>();
   for (const side of sides) {
-    for (const cause of distinctCauses(side.causes))
-      kinds.set(kindOf(cause), (kinds.get(kindOf(cause)) ?? new Map()).set(side, cause));
+    for (const cause of distinctCauses(side.causes)) kinds.getOrInsert(kindOf(cause), new Map()).set(side, cause);
   }
   const sentences = [...kinds.values()]
     .sort((a, b) => b.size - a.size)

@@ -79,26 +79,11 @@ export function reportedScenario(scenario: Scenario): ReportedScenario {
   const { customPolicy, writtenFields, ...rest } = scenario;
   const { cluster, workload } = scenario;
   const { positions: _, latencyChanges, ...network } = scenario.network;
-  const last = latencyChanges?.at(-1);
   return {
     ...rest,
     ...(customPolicy && { customPolicy: { ...customPolicy, module: reportedModule(customPolicy.module) } }),
     cluster: { ...cluster, nodes: cluster.nodes.length, places: nodeSitesOf(cluster.nodes, network.sites) },
-    network: {
-      ...network,
-      latency: reportedLatency(scenario),
-      ...(latencyChanges === undefined || last === undefined
-        ? {}
-        : {
-            latencyChanges: {
-              count: latencyChanges.length,
-              last: last.at,
-              checksum: fnv1a(
-                latencyChanges.map(({ at, from, to, latency }) => `${at} ${from} ${to} ${latency}`).join(),
-              ),
-            },
-          }),
-    },
+    network: { ...network, latency: reportedLatency(scenario), ...reportedChanges(latencyChanges) },
     protocol: reportedProtocol(scenario.protocol),
     workload: workload.map(reportedItem),
   };
@@ -126,6 +111,13 @@ function reportedLatency({ cluster, network: { sites, latency } }: Scenario): Re
     return { kind: "summary", values: summarize(latency), checksum: fnv1a(latency.join(",")) };
   const rows = sites.map((_, from) => latency.slice(from * sites.length, (from + 1) * sites.length));
   return { kind: "rows", rows };
+}
+
+function reportedChanges(changes: NetworkSettings["latencyChanges"] = []) {
+  const last = changes.at(-1);
+  if (last === undefined) return {};
+  const checksum = fnv1a(changes.map(({ at, from, to, latency }) => `${at} ${from} ${to} ${latency}`).join());
+  return { latencyChanges: { count: changes.length, last: last.at, checksum } };
 }
 
 export function reportedReplay({ replay, leftOut }: Recording): ReportedReplay {

@@ -83,11 +83,8 @@ function stepsOf(points: readonly Point[]): CurvePoint[] {
 
 /** The share that half of the runs have reached, so that the curve reaches each share at the median of their times. */
 function medianCurve(curves: readonly (readonly Point[])[]): Point[] {
-  const reachedByHalf = (shares: number[]) =>
-    quantile(
-      shares.toSorted((a, b) => b - a),
-      50,
-    ) ?? 0;
+  const descending = (shares: number[]) => shares.toSorted((a, b) => b - a);
+  const reachedByHalf = (shares: number[]) => quantile(descending(shares), 50) ?? 0;
   return overSeeds(curves.map(stepsOf), "steps", reachedByHalf).points;
 }
 

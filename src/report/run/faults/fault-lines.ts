@@ -20,12 +20,7 @@ export function sentenceOf({ what, effects }: FaultLine): string {
 }
 
 /** A line for each series of faults. Of one that struck several times, or in several seeds, the worst case. */
-export function faultLines({
-  scenario,
-  runs,
-  lacks = [],
-  interrupted,
-}: Pick<Report, "scenario" | "runs" | "lacks" | "interrupted">): FaultLine[] {
+export function faultLines({ scenario, runs, lacks = [], interrupted }: Report): FaultLine[] {
   const unmeasured = lacks.includes("faults") ? "its effects were not recorded" : "never occurred";
   const first = assertDefined(runs[0]);
   if (first.measurements.faults.some(({ impact }) => impact === null)) return linesOfEach(first);
@@ -50,11 +45,7 @@ export function faultLines({
 }
 
 /** A line for each occurrence of a fault in the first run; empty if `faultLines` already covers them. */
-export function occurrenceLines({
-  scenario,
-  runs,
-  interrupted,
-}: Pick<Report, "scenario" | "runs" | "interrupted">): FaultLine[] {
+export function occurrenceLines({ scenario, runs, interrupted }: Report): FaultLine[] {
   if (interrupted?.isCutShort) return [];
   const first = assertDefined(runs[0]);
   const sources = first.measurements.faults.flatMap(({ impact }) => impact?.source ?? []);

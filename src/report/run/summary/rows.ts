@@ -1,7 +1,7 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { sum, sumBy } from "../../../kernel/sum.ts";
 import { formatCount, formatDuration, formatPercent } from "../../../kernel/units.ts";
-import { isCockroachRun, type Measurements, type ViewCounts } from "../../../measure/measurements.ts";
+import type { Measurements, ViewCounts } from "../../../measure/measurements.ts";
 import { membershipShare } from "../../../measure/metrics/metric-values.ts";
 import { andMore, countOf, shortList } from "../../format.ts";
 import { formatExpected } from "../../scorecard/sentences.ts";
@@ -90,11 +90,8 @@ export function formatAccused({ runs }: Report): string | null {
   const named = [...byNode]
     .sort(([, a], [, b]) => b - a)
     .map(([node, count]) => `node ${node} (${countOf(count, "time")})`);
-  const healthy = countOf(
-    sumBy(all, ({ whileHealthy }) => whileHealthy),
-    "false death",
-  );
-  return all.length === 0 ? null : `${shortList(named, 3)}; ${healthy} of healthy nodes`;
+  const healthy = sumBy(all, ({ whileHealthy }) => whileHealthy);
+  return all.length === 0 ? null : `${shortList(named, 3)}; ${countOf(healthy, "false death")} of healthy nodes`;
 }
 
 /** Suspicions and false deaths, of a protocol whose nodes report their views. */
@@ -105,14 +102,10 @@ export function suspicionRows({ runs }: Report): Row[] {
   if (failed > 0) return [["false deaths", `a live member was declared failed ${countOf(failed, "time")}, ${over}`]];
   if (all.length === 0) return [];
   const sum = (name: keyof ViewCounts) => sumBy(all, (views) => views[name]);
+  if (sum("suspicions") + sum("falseDeaths") === 0) return [["suspicions", "no suspicion, no false death"]];
   const ofLive = sum("suspicions") === 0 ? "" : ` (${formatCount(sum("falseSuspicions"))} of live nodes)`;
   const counts = `${countOf(sum("suspicions"), "suspicion")}${ofLive}, ${countOf(sum("falseDeaths"), "false death")}`;
-  return [
-    [
-      "suspicions",
-      sum("suspicions") + sum("falseDeaths") === 0 ? "no suspicion, no false death" : `${counts}, ${over}`,
-    ],
-  ];
+  return [["suspicions", `${counts}, ${over}`]];
 }
 
 export function faultRows(report: Report): Row[] {
@@ -166,9 +159,4 @@ export function formatMembership({ membership, ...rest }: Measurements, isCutSho
   }
   const events = changes.map((change) => `${change.complete ? "regained" : "lost"} at ${formatDuration(change.time)}`);
   return `${[start, ...events].join(", ")}${end}`;
-}
-
-/** Where membership is not measured. */
-export function noMembership({ protocol }: Measurements): string {
-  return isCockroachRun({ protocol }) ? "is not known: nodes publish no descriptors" : "is not measured";
 }

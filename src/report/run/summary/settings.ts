@@ -10,8 +10,7 @@ import { shippedWith } from "../../../scenario/protocol/registry.ts";
 import { isCockroach } from "../../../scenario/protocol/settings.ts";
 import type { Link } from "../../../scenario/sites/settings.ts";
 import type { PublishedInfo } from "../../../scenario/workload/settings.ts";
-import { countOf } from "../../format.ts";
-import { formatQuantity } from "../../format-quantity.ts";
+import { countOf, formatQuantity } from "../../format.ts";
 import { formatSeries } from "../faults/format-fault.ts";
 import type { ReportedProtocol, ReportedScenario } from "../reported-scenario.ts";
 import { formatReplay } from "./format-replay.ts";
@@ -57,7 +56,7 @@ function formatJoin(join: Join, hasDns: boolean): string {
   switch (join.kind) {
     case "nodes":
       if (hasDns && join.dns !== undefined) return `each looks up at most ${countOf(join.dns, "running node")} in DNS`;
-      return `everybody knows ${join.nodes.length === 1 ? "node" : "nodes"} ${formatIds(join.nodes)}`;
+      return `everybody knows ${nodes(join.nodes)}`;
     case "ring":
       return "joined in a ring";
     case "line":
@@ -74,7 +73,7 @@ function formatLists(lists: readonly (readonly number[])[]): string {
   const same = new Map<string, number[]>();
   for (const [index, list] of lists.entries()) {
     const known = list.length === 0 ? "nobody" : nodes(list);
-    same.set(known, [...(same.get(known) ?? []), index + 1]);
+    same.getOrInsert(known, []).push(index + 1);
   }
   if (same.size > 8) return "each knows a list of its own";
   return [...same].map(([known, ids]) => `${nodes(ids)} ${ids.length === 1 ? "knows" : "know"} ${known}`).join(", ");
@@ -139,14 +138,12 @@ function formatLinks(links: readonly Link[]): string {
 
 function lossAndLimits(network: ReportedScenario["network"]): string[] {
   const [{ loss, limits, buffer }, sites] = [network, linkEndNames(network)];
-  const sameJitter = (link: LinkLimit, other: LinkLimit) =>
-    JSON.stringify(link.jitter) === JSON.stringify(other.jitter);
   const isBack = (link: LinkLimit, other: LinkLimit) =>
     link.from === other.to &&
     link.to === other.from &&
     link.rate === other.rate &&
     link.loss === other.loss &&
-    sameJitter(link, other);
+    JSON.stringify(link.jitter) === JSON.stringify(other.jitter);
   const hasBack = (link: LinkLimit) => link.from !== link.to && limits.some((other) => isBack(link, other));
   const links = limits
     .filter((link) => link.from <= link.to || !hasBack(link))
