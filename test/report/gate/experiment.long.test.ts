@@ -4,31 +4,24 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { assertScenario, BaselineError, compareWithBaseline, loadScenario, simulateAll } from "../../../src/index.ts";
 import { parseBaseline } from "../../../src/report/check/baseline.ts";
-import { folderWith, gossipsim } from "../../cli/support.ts";
+import { outcome, projectWith } from "./project.ts";
 
 type Edits = readonly (readonly [from: string, to: string])[];
 
 /** Records a scenario with its module. `check` then applies edits to whichever of the two has their text. */
 async function recorded(scenario: string, code = "") {
   const files = { "a.yaml": `version: 2\nbaseline: { threshold: 5 % }\n${scenario}`, "a.mjs": code };
-  const folder = folderWith(files);
-  const cli = (...args: string[]) => gossipsim(folder, ["check", "a.yaml", "--allow-code", "--no-html", ...args]);
-  const [file, baseline] = [join(folder, "a.yaml"), join(folder, "reports/baselines/a.yaml")];
+  const { folder, file, baseline, check: cli } = projectWith(files);
   return {
     ...{ file, baseline, cli, recording: await cli("--update") },
     check(edits: Edits, ...args: string[]) {
       for (const [from] of edits) expect(Object.values(files).join()).toContain(from);
-      for (const [name, text] of Object.entries(files))
-        writeFileSync(
-          join(folder, name),
-          edits.reduce((all, [from, to]) => all.replace(from, to), text),
-        );
+      const edited = (text: string) => edits.reduce((all, [from, to]) => all.replace(from, to), text);
+      for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), edited(text));
       return cli(...args);
     },
   };
 }
-
-const outcome = (code: number, text: RegExp) => ({ code, out: expect.stringMatching(text) });
 
 const presence = () =>
   recorded(

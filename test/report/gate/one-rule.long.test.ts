@@ -1,25 +1,15 @@
 // Broken clusters, chance losses, shifted periods and other node counts, through the command.
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { assertScenario, compareWithBaseline, loadScenario, simulateAll } from "../../../src/index.ts";
-import { folderWith, gossipsim } from "../../cli/support.ts";
+import { outcome, projectWith } from "./project.ts";
 
 const threshold = "baseline: { threshold: 5 % }\n";
 
-/** A folder with `a.yaml`, and a check of it with further options. Words with `=` are settings. */
-function project(text: string, files: Record<string, string> = {}) {
-  const folder = folderWith({ "a.yaml": `version: 2\nnetwork: { latency: 1 ms }\n${text}`, ...files });
-  const optionsOf = (word: string): string[] => (word.includes("=") ? ["--set", word] : [word]);
-  const check = (...words: string[]) =>
-    gossipsim(folder, ["check", "a.yaml", "--allow-code", "--no-html", ...words.flatMap(optionsOf)]);
-  function edit(from: string | RegExp, to: string, file = "a.yaml"): void {
-    writeFileSync(join(folder, file), readFileSync(join(folder, file), "utf8").replace(from, to));
-  }
-  return { folder, check, edit };
-}
+const project = (text: string, files: Record<string, string> = {}) =>
+  projectWith({ "a.yaml": `version: 2\nnetwork: { latency: 1 ms }\n${text}`, ...files });
 
-const outcome = (code: number, text: RegExp) => ({ code, out: expect.stringMatching(text) });
 const adviceIn = (text: string): string => /add `(expect: .*?)`/.exec(text)?.[1] ?? "";
 
 describe("a broken cluster", () => {
@@ -29,10 +19,9 @@ faults: [{ at: 6 s, partition: [[1], [2, 3]] }]\n`;
   const allowed = "expect: { dissemination.delivered: { min: 1 % } }\n";
 
   test.for(["", `seeds: 3\n${threshold}`])("fails against a baseline that is just as broken: %j", async (more) => {
-    const { folder, check, edit } = project(split + more + allowed);
+    const { file, baseline, check, edit } = project(split + more + allowed);
     expect(await check("--update")).toMatchObject({ code: 0 });
     edit(allowed, "");
-    const [file, baseline] = [join(folder, "a.yaml"), join(folder, "reports/baselines/a.yaml")];
     for (const options of [[], ["--no-baselines"]])
       expect(await check(...options)).toMatchObject(outcome(1, /^FAILED.*broken: .*add `expect: /s));
     expect((await check("--reporter", "junit")).out).toContain('<failure type="health"');
