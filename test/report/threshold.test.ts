@@ -9,17 +9,16 @@ import { judgeMetric } from "../../src/report/check/threshold/judge.ts";
 import { studentT } from "../../src/report/check/threshold/noise.ts";
 import { nextSeeds, sensitivityOf } from "../../src/report/check/threshold/sensitivity.ts";
 import { headlineMetrics } from "../../src/scenario/expect/threshold.ts";
+import { alike, bytes, delivered, gated, gateOn, seeds, time } from "./gate/support.ts";
 import { makeRecord, makeRun } from "./make-records.ts";
 
 type Values = readonly (number | null)[];
-const [bytes, time, delivered] = ["bytes.wire", "dissemination.t99.p50", "dissemination.delivered"];
-const gateOn = (...metrics: string[]) => ({ threshold: 0.05, metrics, hasFixedSeeds: false });
 const runsOf = (name: string, values: Values) =>
   values.map((value, index) => makeRun(index + 1, { [name]: value, "dissemination.t99.max": 1000 }));
 const judge = (name: string, before: Values, after: Values) =>
   judgeMetric(name, 0.05, runsOf(name, before), runsOf(name, after));
 /** Twenty seeds, of which the first ones are special. */
-const twenty = (usual: number | null, ...first: Values) => [...first, ...Array(20 - first.length).fill(usual)];
+const twenty = (usual: number | null, ...first: Values) => seeds(20, usual, ...first);
 
 test("the quantiles of Student's t are SciPy's", () => {
   const known = [
@@ -75,30 +74,24 @@ test("two missed deliveries of a hundred may be bad luck, but not two thousand o
 });
 
 test("lost membership fails as delivery does, unless it is in a single seed", () => {
-  const record = (shares: Values) =>
-    makeRecord(
-      ...shares.map((share, index) => makeRun(index + 1, { [bytes]: 9, "membership.share": share }, `${share}`)),
-    );
+  const side = (shares: Values) => ({ [bytes]: twenty(9), "membership.share": shares });
   const verdict = (shares: Values, gate = gateOn(...headlineMetrics)) =>
-    compareToBaseline(record(twenty(1)), record(shares), { tolerances: [], gate }).verdict;
+    gated(side(twenty(1)), side(shares), gate).verdict;
   expect(verdict(twenty(0.5))).toBe("changed");
   expect(verdict(twenty(1, 0.8))).toBe("tolerated");
   expect(verdict(twenty(0.5), gateOn(bytes))).toBe("changed");
 });
 
 describe("a program", () => {
-  const record = (payload: number, headers: number, share: number | null = 1) => {
-    const metrics = {
+  const record = (payload: number, headers: number, share: number | null = 1) =>
+    alike(3, {
       [bytes]: payload + headers,
       "bytes.total": payload,
       "protocol.bytes.tcp": payload,
       "wire.headers": headers,
       [delivered]: share,
-    };
-    return makeRecord(...[1, 2, 3].map((seed) => makeRun(seed, metrics, `${payload} ${headers}`)));
-  };
-  const compared = (current: Baseline) =>
-    compareToBaseline(record(1000, 100), current, { tolerances: [], gate: gateOn(...headlineMetrics) });
+    });
+  const compared = (current: object) => gated(record(1000, 100), current, gateOn(...headlineMetrics));
 
   test("blames the transport only where that grew most", () => {
     expect(formatChange(compared(record(1200, 110)))).toContain("most in tcp");
@@ -106,17 +99,12 @@ describe("a program", () => {
   });
 
   test("never blames the transport for a larger payload", () => {
-    const rules = { tolerances: [], gate: gateOn("bytes.total") };
-    expect(formatChange(compareToBaseline(record(1000, 400), record(1100, 100), rules))).toContain("most in tcp");
+    expect(formatChange(gated(record(1000, 400), record(1100, 100), gateOn("bytes.total")))).toContain("most in tcp");
   });
 
   test("gets no credit for sending and delivering nothing", () => {
-    expect(compared(record(0, 10, null)).gate!.metrics.map(({ result }) => result)).toEqual([
-      "ok",
-      "ok",
-      "unmeasured",
-      "worse",
-    ]);
+    const { metrics } = compared(record(0, 10, null)).gate;
+    expect(metrics.map(({ result }) => result)).toEqual(["ok", "ok", "unmeasured", "worse"]);
   });
 });
 
@@ -136,15 +124,10 @@ describe("error rates", { tags: "slow" }, () => {
     const failed = Array.from({ length: trials }).filter(() => {
       const before: number[] = [];
       const next = () => nextSeeds(runsOf(name, before), gateOn(name), 1);
-      for (let seeds = next(); seeds.length > 0; seeds = next()) before.push(...seeds.map(() => draw(random)));
+      for (let more = next(); more.length > 0; more = next()) before.push(...more.map(() => draw(random)));
       const detectable = sensitivityOf(runsOf(name, before), gateOn(name))[0]!.detectable!;
-      return (
-        judge(
-          name,
-          before,
-          before.map(() => draw(random) * factor(detectable, random())),
-        ).result === "worse"
-      );
+      const after = before.map(() => draw(random) * factor(detectable, random()));
+      return judge(name, before, after).result === "worse";
     });
     return failed.length / trials;
   }
@@ -166,10 +149,8 @@ describe("error rates", { tags: "slow" }, () => {
 });
 
 test("a noisy scenario stops at 200 seeds, and is called too noisy", () => {
-  const runs = runsOf(
-    bytes,
-    Array.from({ length: 200 }, (_, index) => 5 + 2 * (index % 2)),
-  );
+  const values = Array.from({ length: 200 }, (_, index) => 5 + 2 * (index % 2));
+  const runs = runsOf(bytes, values);
   expect(nextSeeds(runs.slice(0, 20), gateOn(bytes), 1)).toEqual(runs.slice(20).map(({ seed }) => seed));
   expect(nextSeeds(runs, gateOn(bytes), 1)).toEqual([]);
   expect(sensitivityOf(runs, gateOn(bytes))).toMatchObject([{ isTooNoisy: true }]);

@@ -5,17 +5,9 @@ import { inputLines, thresholdLines } from "../../../src/report/check/baseline-t
 import { changedInputs, changedKeys, sectionDigests } from "../../../src/report/check/inputs.ts";
 import { gateRecord } from "../../../src/report/check/threshold/gate.ts";
 import { reportedScenario } from "../../../src/report/run/reported-scenario.ts";
-import { parseScenario } from "../../../src/scenario/parse.ts";
+import { scenarioOf } from "../../measure/support.ts";
 import { makeRecord, makeRun } from "../make-records.ts";
 import { bytes, gateOn, recordOf, seeds, time } from "./support.ts";
-
-const network = { sites: { latency: "1 ms" } };
-const scenarioOf = (fields) =>
-  parseScenario({
-    file: "a.yaml",
-    text: JSON.stringify({ name: "a", duration: "60 s", cluster: { nodes: 3 }, network, ...fields }),
-    read: () => "",
-  });
 
 describe("the baseline of a threshold", () => {
   const columns = {
@@ -147,7 +139,8 @@ describe("changed inputs", () => {
   });
 
   test("blame only the section that was edited", () => {
-    const digests = (fields) => sectionDigests(reportedScenario(scenarioOf(fields)));
+    const usual = { duration: "60 s", cluster: { nodes: 3 } };
+    const digests = (fields) => sectionDigests(reportedScenario(scenarioOf({ ...usual, ...fields })));
     expect(changedKeys(digests({}), digests({ protocol: { maxHops: 9 }, name: "b" }))).toEqual(["protocol"]);
   });
 });

@@ -4,7 +4,7 @@ import { primaryMetrics, updateCosts } from "../../../src/report/check/threshold
 import { nextSeeds, sensitivityOf } from "../../../src/report/check/threshold/sensitivity.ts";
 import { sensitivityLines } from "../../../src/report/check/threshold/text.ts";
 import { headlineMetrics } from "../../../src/scenario/expect/threshold.ts";
-import { gated, gateOn, runsOf, seeds } from "./support.ts";
+import { alike, gated, gateOn, runsOf, seeds } from "./support.ts";
 
 type Columns = Record<string, (number | string | null)[]>;
 
@@ -13,13 +13,12 @@ const [cost, background] = ["bytes.wirePerUpdate", "bytes.backgroundWireRate"];
 
 /** Every seed has the same values: those of a healthy run, the pooled cost, and the cost of each kind. */
 function columns(count: number, pooled: number, kinds: Record<string, number>): Columns {
-  const values = {
+  return alike(count, {
     ...{ "bytes.wire": 1e6, "bytes.total": 1e6, "dissemination.delivered": 1, [background]: 100, [cost]: pooled },
     ...{ "dissemination.t99.p50": 1e6, "dissemination.t99.iqm": 1e6, "workload.kinds": Object.keys(kinds).length },
     ...Object.fromEntries(Object.entries(kinds).map(([kind, bytes]) => [`${cost}.${kind}`, bytes])),
     ...Object.fromEntries(Object.keys(kinds).map((kind) => [`updates.costed.${kind}`, 1])),
-  };
-  return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, seeds(count, value)]));
+  });
 }
 
 /** The metrics that did not pass. */
@@ -55,7 +54,7 @@ test.for<[string, number, number, number, string[]]>([
 ])("start-up bytes: %s", ([, warmUp, coldStart, needs, expected]) => {
   const side = (early: number, cold: number, overrun: number) => ({
     ...columns(5, 110, usual),
-    ...{ "warmup.wire": seeds(5, early), "coldStart.wire": seeds(5, cold), "warmup.needs": seeds(5, overrun) },
+    ...alike(5, { "warmup.wire": early, "coldStart.wire": cold, "warmup.needs": overrun }),
   });
   expect(findings(side(100, 100, 0), side(warmUp, coldStart, needs))).toEqual(expected);
 });
@@ -72,12 +71,8 @@ test.for<[number, number, string[]]>([
   [0.5, 100, ["membership.time better"]],
 ])("a cold start with `stop` is judged by its time and bytes, not their rate: %d s, %i B", ([time, wire, expected]) => {
   const side = (seconds: number, bytes: number) => ({
-    ...{ "workload.updates": [null, null], "membership.time": seeds(2, seconds * 1e9), "bytes.wire": seeds(2, bytes) },
-    ...{
-      "bytes.total": [50, 50],
-      "membership.share": [1, 1],
-      "bytes.wirePerSecondPerNode.max": seeds(2, bytes / seconds),
-    },
+    ...alike(2, { "workload.updates": null, "membership.time": seconds * 1e9, "membership.share": 1 }),
+    ...alike(2, { "bytes.wire": bytes, "bytes.total": 50, "bytes.wirePerSecondPerNode.max": bytes / seconds }),
   });
   expect(findings(side(1, 100), side(time, wire))).toEqual(expected);
 });
@@ -89,10 +84,8 @@ test.for<[string, string, number, string]>([
   ["the largest change is a rise", "bytes.wire", 10_200, "; most in infos (b)"],
   ["the largest change is a saving", "bytes.wire", 9800, ""],
 ])("a failure names a source only if that can explain it: %s", ([, name, ofOther, source]) => {
-  const side = (value: number, a: number, b: number) => ({
-    ...{ [name]: seeds(3, value), "infos.bytes.a": seeds(3, a), "infos.bytes.b": seeds(3, b) },
-    ...{ "bytes.infos": seeds(3, a + b), "bytes.total": seeds(3, a + b) },
-  });
+  const side = (value: number, a: number, b: number) =>
+    alike(3, { [name]: value, "infos.bytes.a": a, "infos.bytes.b": b, "bytes.infos": a + b, "bytes.total": a + b });
   const comparison = gated(side(100, 100, 10_000), side(150, 150, ofOther), gateOn(name));
   expect(formatChange(comparison).replace(/^.*\+50 %/, "")).toBe(source);
 });
@@ -126,11 +119,8 @@ test.for<[number, string[]]>([
   [127, []],
   [128, ["infos.size.a worse"]],
 ])("infos of %i B that grow by a tenth give %j", ([size, expected]) => {
-  const [before, after] = [size, 1.1 * size].map((bytes) => ({
-    ...columns(3, 110, usual),
-    "infos.size.a": seeds(3, bytes),
-  }));
-  expect(findings(before, after)).toEqual(expected);
+  const side = (bytes: number) => ({ ...columns(3, 110, usual), "infos.size.a": seeds(3, bytes) });
+  expect(findings(side(size), side(1.1 * size))).toEqual(expected);
 });
 
 type Pace = number | readonly [count: number, paced?: number];
@@ -143,10 +133,8 @@ function writing(a: Pace, b: Pace, more: Record<string, number | null> = {}): Co
     ...{ "updates.costed.a": ofA[0], "updates.costed.b": ofB[0], "updates.paced.a": ofA[1], "updates.paced.b": ofB[1] },
     ...more,
   };
-  const rest = Object.entries(values).flatMap(([name, value]) =>
-    value === undefined ? [] : [[name, seeds(8, value)]],
-  );
-  return { ...columns(8, 110, usual), ...Object.fromEntries(rest) };
+  const given = Object.entries(values).filter(([, value]) => value !== undefined);
+  return { ...columns(8, 110, usual), ...alike(8, Object.fromEntries(given)) };
 }
 
 const early = { "warmup.updates": 6, "warmup.updates.a": 5, "warmup.updates.b": 1 };

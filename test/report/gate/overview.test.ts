@@ -2,19 +2,13 @@ import { describe, expect, test } from "vitest";
 import { checkScorecard } from "../../../src/report/check/check-scorecard.ts";
 import { checkedMarkdown } from "../../../src/report/check/markdown.ts";
 import { formatBandwidth, formatStates, overviewOf, worstFirst } from "../../../src/report/check/overview.ts";
-import { bytes, checkedWith, checks, exact, gated, gateOn, payload, seeds, time } from "./support.ts";
+import { alike, bytes, checkedWith, checks, exact, gated, gateOn, payload, seeds, time } from "./support.ts";
 
 const rowOf = (checked, recording = "none") => overviewOf([checked], recording)[0];
 /** One seed, in which each metric was 100. */
 const changed = (values, fields = {}) => {
-  const columns = (pick) => Object.fromEntries(Object.keys(values).map((name) => [name, [pick(name)]]));
-  return checkedWith(
-    exact(
-      columns(() => 100),
-      columns((name) => values[name]),
-    ),
-    fields,
-  );
+  const before = Object.fromEntries(Object.keys(values).map((name) => [name, [100]]));
+  return checkedWith(exact(before, alike(1, values)), fields);
 };
 
 test("outcomes rank from a failed run down to a pass, and are counted in that order", () => {
@@ -101,10 +95,8 @@ describe("a comment", () => {
     expect(folded).toEqual([expect.stringMatching(/wire bytes.*100.B.*80.B[\s\S]*RECORD/)]);
   });
 
-  test("says when nothing was recorded", () =>
-    expect(
-      ["none", "done", "withheld"].filter((mode) =>
-        checkedMarkdown([checks.failed], mode).includes("nothing was recorded"),
-      ),
-    ).toEqual(["withheld"]));
+  test("says when nothing was recorded", () => {
+    const says = (mode) => checkedMarkdown([checks.failed], mode).includes("nothing was recorded");
+    expect(["none", "done", "withheld"].filter(says)).toEqual(["withheld"]);
+  });
 });

@@ -61,13 +61,10 @@ test.each([
   ["warning", "done", [tooNoisy]],
   ["error warning", "none", [checks.undecided, checks.worse]],
   ["error", "none", [checks.strict]],
-])("GitHub gets %s (recording: %s)", (levels, recording, all) =>
-  expect(
-    checkedGithub(all, recording)
-      .match(/(?<=^::)\w+/gm)
-      ?.join(" ") ?? "nothing",
-  ).toBe(levels),
-);
+])("GitHub gets %s (recording: %s)", (levels, recording, all) => {
+  const found = checkedGithub(all, recording).match(/(?<=^::)\w+/gm);
+  expect(found?.join(" ") ?? "nothing").toBe(levels);
+});
 
 test("the tenth annotation stands for the rest, at their highest level", () => {
   const last = (all) => checkedGithub(all, "none").trim().split("\n").at(-1);
@@ -102,11 +99,8 @@ test("failed seeds are listed up to a limit, and violations in full", () => {
 });
 
 test("a comment shows one subject, and folds several", () => {
-  const comment = (...subjects) =>
-    checkedMarkdown(
-      subjects.map((subject) => ({ ...checks.same, subject })),
-      "none",
-    );
+  const about = (subject) => ({ ...checks.same, subject });
+  const comment = (...subjects) => checkedMarkdown(subjects.map(about), "none");
   expect(comment("x")).toContain("\n\nsimulated: x\n");
   expect(comment("x", "y")).toMatch(/<summary>What was simulated[^>]*>[^<]*simulated: y/);
 });

@@ -65,19 +65,30 @@ describe("an outlier", () => {
   test.each([
     ["half the worst seed", bytes, [90, 100], 0.05, 150, 151],
     ["the recorded range", bytes, [20, 100], 0.05, 180, 181],
+    ["the recorded range, in any order", bytes, [100, 20], 0.125, 180, 181],
+    ["a threshold above a half", bytes, [100, 100], 1, 200, 201],
     ["a large threshold", bytes, [90, 100], 2, 300, 301],
     ["the threshold alone, for a ratio", delivered, [0.5, 0.5], 0.25, 0.375, 0.37],
+    ["the threshold alone, for a whole share", delivered, [1, 1], 0.125, 0.875, 0.874],
     ["half, for a share that should be low", "redundancy", [0.5, 0.5], 0.05, 0.75, 0.76],
     ["five square roots more, for a count", "connections.failed", [8, 8], 0.05, 8 + 4 + 15, 28],
+    ["five square roots more, for false deaths", "membership.falseDeaths", [8, 8], 0.125, 27, 28],
   ])("lies beyond the worst seed by %s", (_, name, before, threshold, limit, beyond) =>
     expect(judge(name, before, [limit, beyond], threshold).outliers).toEqual([
-      { seed: 2, value: beyond, isCensored: false, worstRecorded: before[1] },
+      { seed: 2, value: beyond, isCensored: false, worstRecorded: Math.max(...before) },
     ]),
   );
 
-  test("of a median time lies beyond the slowest recorded update", () => {
-    const before = runsOf({ [time]: [80, 80], "dissemination.t99.max": [90, 100] });
-    expect(judgeMetric(time, 0.05, before, runsOf({ [time]: [150, 151] })).outliers).toMatchObject([{ seed: 2 }]);
+  test.each([
+    ["lies beyond the slowest recorded update", [80, 80], [90, 100], [150, 151], [2]],
+    ["lies half as much again beyond that", [90, 100], [120, 110], [180, 181], [2]],
+    ["without slower updates is only a seed that never finished", [1, 1], [1, 1], [1e9, ">1", null], [2, 3]],
+    ["cannot exist if a recorded seed never finished", [1, ">1"], [], [null, null], []],
+  ])("of a median time %s", (_, medians, slowest, after, expected) => {
+    const before = runsOf({ [time]: medians, "dissemination.t99.max": slowest });
+    expect(judgeMetric(time, 0.05, before, runsOf({ [time]: after })).outliers.map(({ seed }) => seed)).toEqual(
+      expected,
+    );
   });
 });
 

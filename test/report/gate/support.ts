@@ -8,6 +8,10 @@ export const gateOn = (...metrics) => ({ threshold: 0.05, metrics, hasFixedSeeds
 /** `count` values, of which the first ones are special. */
 export const seeds = (count, usual, ...first) => [...first, ...Array(count - first.length).fill(usual)];
 
+/** Columns in which each of `count` seeds has these values. */
+export const alike = (count, values) =>
+  Object.fromEntries(Object.entries(values).map(([name, value]) => [name, seeds(count, value)]));
+
 /** Runs from a column of values for each metric. `">5"` is censored. Other values mean other events. */
 export function runsOf(columns) {
   return Object.values(columns)[0].map((_, index) => {

@@ -10,6 +10,7 @@ import { deliveryCaveat, formatBandwidth, overviewOf, worstFirst } from "../../.
 import { checkedText } from "../../../src/report/check/text.ts";
 import { formatMoreSeeds, outlierLines, sensitivityLines } from "../../../src/report/check/threshold/text.ts";
 import {
+  alike,
   bytes,
   checkedWith,
   checks,
@@ -98,9 +99,9 @@ describe("advice", () => {
 
 describe("the headline", () => {
   const infos = (size) =>
-    Object.fromEntries(
-      ["bytes.total", "bytes.infos", "infos.bytes.load", "bytes.perNode.max"].map((name) => [name, [size, size]]),
-    );
+    alike(2, { "bytes.total": size, "bytes.infos": size, "infos.bytes.load": size, "bytes.perNode.max": size });
+  const grown = (metric) => gated(infos(100), infos(120), gateOn(metric));
+  const startUp = (value) => alike(2, { "membership.time": value });
 
   test.each([
     ["no regression beyond the threshold of 5 %", "different", fromHundred(101)],
@@ -115,25 +116,13 @@ describe("the headline", () => {
     ["far worse in seeds 1, 2, 3, 4: wire bytes +160 %", "worse", fromHundred(100, ...seeds(4, 900))],
     ["worse by more than 5 %: wire bytes +800 %", "worse", fromHundred(900)],
     ["far worse in seeds 1, 2, 3, 4 and 1 more: wire bytes +200 %", "worse", fromHundred(100, ...seeds(5, 900))],
-    [
-      "worse by more than 5 %: payload +20 %; most in infos (load)",
-      "worse",
-      gated(infos(100), infos(120), gateOn("bytes.total")),
-    ],
-    [
-      "worse by more than 5 %: busiest node's payload +20 %",
-      "worse",
-      gated(infos(100), infos(120), gateOn("bytes.perNode.max")),
-    ],
+    ["worse by more than 5 %: payload +20 %; most in infos (load)", "worse", grown("bytes.total")],
+    ["worse by more than 5 %: busiest node's payload +20 %", "worse", grown("bytes.perNode.max")],
     ["other events, with the same metrics", "different", { ...payload(101), changes: [] }],
     ["the same events as recorded", "different", checks.redefined.comparison],
     ["better: wire bytes -20 %", "better", exact({ [bytes]: [100, 100] }, { [bytes]: [80, 80] })],
     ["different: wire bytes +20 %", "different", exact({ [bytes]: [100] }, { [bytes]: [120] })],
-    [
-      "better: start-up never → 1 ns",
-      "better",
-      exact({ "membership.time": [null, null] }, { "membership.time": [1, 1] }),
-    ],
+    ["better: start-up never → 1 ns", "better", exact(startUp(null), startUp(1))],
     [
       "a trade-off: payload +20 %, median update -50 %",
       "a trade-off",
@@ -220,14 +209,10 @@ describe("the overview", () => {
     [[150], "100 B → 150 B on the wire (+50 %)"],
     [[150, 50, 100], "300 B → 300 B on the wire (±0 %); up in 1 and down in 1 of 3 scenarios"],
     [[50, 100], "200 B → 150 B on the wire (-25 %); down in 1 of 2 scenarios"],
-  ])("sums the bytes %j", (sizes, text) =>
-    expect(
-      formatBandwidth([
-        checks.failed,
-        ...sizes.map((size) => checkedWith(exact({ [bytes]: [100] }, { [bytes]: [size] }))),
-      ]),
-    ).toBe(text),
-  );
+  ])("sums the bytes %j", (sizes, text) => {
+    const all = sizes.map((size) => checkedWith(exact({ [bytes]: [100] }, { [bytes]: [size] })));
+    expect(formatBandwidth([checks.failed, ...all])).toBe(text);
+  });
 
   test("names the scenarios of each subject only if there are several", () => {
     const all = ["x", "x", "y"].map((subject, name) => ({ name, subject }));
@@ -256,18 +241,14 @@ describe("a cluster that publishes less", () => {
 });
 
 test("under a threshold, each change has the direction of its own metric's result", () => {
-  const columns = (...values) =>
-    Object.fromEntries([bytes, "bytes.total", time].map((name, index) => [name, seeds(3, values[index])]));
+  const columns = (wire, total, median) => alike(3, { [bytes]: wire, "bytes.total": total, [time]: median });
   const comparison = gated(columns(100, 100, 100), columns(120, 101, 50));
-  const changes = comparison.changes.map(({ metric, direction, isTolerated }) => [
-    metric.name,
-    [direction, isTolerated],
+  const changes = comparison.changes.map(({ metric, direction, isTolerated }) => [metric.name, direction, isTolerated]);
+  expect(changes.sort()).toEqual([
+    ["bytes.total", "neither", true],
+    [bytes, "worse", false],
+    [time, "better", false],
   ]);
-  expect(Object.fromEntries(changes)).toEqual({
-    [bytes]: ["worse", false],
-    "bytes.total": ["neither", true],
-    [time]: ["better", false],
-  });
   expect(overallOf(comparison)).toBe("worse");
 });
 
@@ -301,10 +282,7 @@ test("a loss that the baseline had too is noted after the regression, or alone",
 });
 
 test("--strict fails no scenario that passes, and still names the metrics of a regression", () => {
-  const [within, better, worse] = [checks.within, checks.better, checks.worse].map((one) => ({
-    ...one,
-    isStrict: true,
-  }));
+  const [within, better, worse] = ["within", "better", "worse"].map((name) => ({ ...checks[name], isStrict: true }));
   expect([within, better, worse].map((one) => failsCheck(one, "none"))).toEqual([false, false, true]);
   expect(failingMetrics(worse, "none").map(({ metric }) => metric.name)).toEqual([bytes]);
 });
@@ -342,11 +320,8 @@ test("a baseline that lacks a row passes, and recording it again updates it", ()
   const before = recordOf({ [bytes]: [1] });
   const runs = before.runs.map((run) => ({ ...run, metrics: { ...run.metrics, "bytes.wirePerSecondPerNode.max": 1 } }));
   const checked = checkedWith(compareToBaseline(before, { ...before, runs }, { gate: gateOn(bytes) }));
-  expect([checked.comparison.verdict, stateOf(checked, "none"), stateOf(checked, "done")]).toEqual([
-    "same",
-    "ok",
-    "updated",
-  ]);
+  expect(checked.comparison.verdict).toBe("same");
+  expect([stateOf(checked, "none"), stateOf(checked, "done")]).toEqual(["ok", "updated"]);
   expect(checked.comparison.unpaired).toEqual(["bytes.wirePerSecondPerNode.max"]);
 });
 
@@ -354,11 +329,9 @@ test("the short table has the row that the headline names", () =>
   expect(checkedText([checkedWith(payload(120))], "none")).toMatch(/payload +100 B +120 B +\+20 %\n/));
 
 test("outliers do not hide which key grew", () => {
-  const columns = (...first) =>
-    Object.fromEntries(
-      ["bytes.total", "bytes.infos", "infos.bytes.load"].map((name) => [name, seeds(20, 100, ...first)]),
-    );
-  const text = checkedText([checkedWith(gated(columns(), columns(900), gateOn("bytes.total")))], "none", true);
+  const columns = (sizes) => ({ "bytes.total": sizes, "bytes.infos": sizes, "infos.bytes.load": sizes });
+  const comparison = gated(columns(seeds(20, 100)), columns(seeds(20, 100, 900)), gateOn("bytes.total"));
+  const text = checkedText([checkedWith(comparison)], "none", true);
   expect(text).toMatch(/most in infos \(load\)\n.*\n.*900 B in seed 1/);
 });
 
