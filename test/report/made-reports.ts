@@ -1,7 +1,7 @@
 import { millisecond, second } from "../../src/kernel/time.ts";
 import { buildReport, type Report } from "../../src/report/run/report.ts";
 import type { Expectation } from "../../src/scenario/expect/settings.ts";
-import { makeEmptyMeasurements, makeMeasurements, makeScenario, noCourse } from "./make-measurements.ts";
+import { makeEmptyMeasurements, makeMeasurements, makeScenario, runWith } from "./make-measurements.ts";
 
 /** The cases that every renderer has to cope with. */
 export const madeReports: Readonly<Record<string, () => Report>> = {
@@ -11,17 +11,12 @@ export const madeReports: Readonly<Record<string, () => Report>> = {
   thousand: () => one("thousand", 1000, stragglers()),
   partition: () => one("partition", 195, partition()),
   "never-complete": () => one("never-complete", 2, makeEmptyMeasurements()),
-  "no-descriptors": () => withoutDescriptors(),
-  expectations: () => expectations(),
+  "no-descriptors": withoutDescriptors,
+  expectations,
   "several-seeds": () =>
     buildReport(makeScenario({ name: "several-seeds", seeds: [1, 2, 3, 4, 5] }, 30), [
-      ...[1, 2, 3, 4].map((seed) => ({
-        seed,
-        fingerprint: `3f27ab0${seed}`,
-        course: noCourse,
-        measurements: replication(seed),
-      })),
-      { seed: 5, fingerprint: "00000005", course: noCourse, measurements: makeEmptyMeasurements() },
+      ...[1, 2, 3, 4].map((seed) => runWith(replication(seed), seed, `3f27ab0${seed}`)),
+      runWith(makeEmptyMeasurements(), 5, "00000005"),
     ]),
 };
 
@@ -32,16 +27,11 @@ export function madeReport(name: string): Report {
 /** Two seeds, of which one breaks an expectation, and an expectation that nothing could keep. */
 function expectations() {
   const whole = { keys: null, nodes: null, from: 0, to: Number.POSITIVE_INFINITY };
+  const ofLoads = { ...whole, keys: "load:*", from: 10 * second, to: 20 * second };
   const over = "worst" as const;
   const expect: Expectation[] = [
     { metric: "membership.time", scope: whole, over, min: null, max: second },
-    {
-      metric: "dissemination.t99.max",
-      scope: { ...whole, keys: "load:*", from: 10 * second, to: 20 * second },
-      over,
-      min: null,
-      max: second,
-    },
+    { metric: "dissemination.t99.max", scope: ofLoads, over, min: null, max: second },
     { metric: "bytes.total", scope: whole, over, min: null, max: 40 * 1024 * 1024 },
     { metric: "redundancy", scope: { ...whole, nodes: [1, 2, 3] }, over: "mean", min: 0.2, max: 0.5 },
   ];
@@ -52,20 +42,13 @@ function expectations() {
     { value: 0.4 },
   ];
   return buildReport(makeScenario({ name: "expectations", seeds: [6, 7], expect }), [
-    { seed: 6, fingerprint: "3f27ab06", course: noCourse, measurements: makeMeasurements({ expected: expected(38) }) },
-    {
-      seed: 7,
-      fingerprint: "3f27ab07",
-      course: noCourse,
-      measurements: makeMeasurements({ expected: expected(41.2) }),
-    },
+    runWith(makeMeasurements({ expected: expected(38) }), 6, "3f27ab06"),
+    runWith(makeMeasurements({ expected: expected(41.2) }), 7, "3f27ab07"),
   ]);
 }
 
 function one(name: string, nodes: number, measurements: ReturnType<typeof makeMeasurements>): Report {
-  return buildReport(makeScenario({ name }, nodes), [
-    { seed: 1, fingerprint: "8a3c5f01", course: noCourse, measurements },
-  ]);
+  return buildReport(makeScenario({ name }, nodes), [runWith(measurements, 1, "8a3c5f01")]);
 }
 
 /** Too many nodes for all to know all. */
@@ -78,9 +61,8 @@ function withoutDescriptors(): Report {
     bytes: { ...usual.bytes, coldStart: null },
   };
   const scenario = makeScenario({ name: "no-descriptors" }, nodes);
-  return buildReport({ ...scenario, cluster: { ...scenario.cluster, descriptors: false } }, [
-    { seed: 1, fingerprint: "8a3c5f01", course: noCourse, measurements },
-  ]);
+  const cluster = { ...scenario.cluster, descriptors: false };
+  return buildReport({ ...scenario, cluster }, [runWith(measurements, 1, "8a3c5f01")]);
 }
 
 const regions = { nodes: 195, endTime: 60 * second, bin: second, membership: 1_320_000_000, settled: 4_100_000_000 };

@@ -1,13 +1,14 @@
 import { backgrounds, releases } from "../../src/gossip/releases/versions.ts";
+import { sum } from "../../src/kernel/sum.ts";
 import { millisecond, second } from "../../src/kernel/time.ts";
 import { noWireBytes } from "../../src/measure/bytes/bytes.ts";
-import type { DigestTrail } from "../../src/measure/events/digest-trail.ts";
-import type { Measurements, MessageKind } from "../../src/measure/measurements.ts";
-import { type Summary, summarize } from "../../src/measure/stats/statistics.ts";
+import type { Measurements } from "../../src/measure/measurements.ts";
+import { summarize } from "../../src/measure/stats/statistics.ts";
+import type { Run } from "../../src/report/run/report.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 
 /** A made-up run whose metrics are plausible and add up; no simulation behind it. */
-export interface MadeRun {
+interface MadeRun {
   readonly nodes?: number;
   /** Nanoseconds. */
   readonly endTime?: number;
@@ -18,8 +19,15 @@ export interface MadeRun {
   readonly seed?: number;
 }
 
-/** That of a run in which nothing happened. */
-export const noCourse: DigestTrail = { events: 0, marks: "" };
+/** A run with these measurements, and without events. */
+export function runWith(measurements: Measurements, seed = 1, fingerprint = ""): Run {
+  return { seed, fingerprint, course: { events: 0, marks: "" }, measurements };
+}
+
+const messageKinds = [
+  ...["request-first", "request-delta"],
+  ...["response-first", "response-delta", "response-ack", "response-forward"],
+];
 
 /** Measurements of a made-up run, with any part replaced. */
 export function makeMeasurements(overrides: Partial<Measurements> = {}, made: MadeRun = {}): Measurements {
@@ -52,23 +60,12 @@ export function makeMeasurements(overrides: Partial<Measurements> = {}, made: Ma
   const arrivals = Array.from({ length: 400 }, () => (5 + 180 * dice() * dice() + 60 * dice()) * millisecond);
   const sorted = arrivals.map(Math.round).sort((a, b) => a - b);
   const times = (factor: number) => summarize(sorted.map((time) => Math.round(time * factor)));
-  const kinds: [MessageKind, number][] = [
-    ["request-first", 0.11],
-    ["request-delta", 0.33],
-    ["response-first", 0.09],
-    ["response-delta", 0.34],
-    ["response-ack", 0.12],
-    ["response-forward", 0.01],
-  ];
   const byKind = Object.fromEntries(
-    shares(
-      total,
-      kinds.map(([, share]) => share),
-    ).map((bytes, index) => [
-      kinds[index]![0],
+    shares(total, [0.11, 0.33, 0.09, 0.34, 0.12, 0.01]).map((bytes, index) => [
+      messageKinds[index],
       { messages: Math.round(bytes / 300), bytes, infos: Math.round(bytes / 500) },
     ]),
-  ) as Measurements["bytes"]["byKind"];
+  );
   const infoBytes = sum(infos);
   const edges = Array.from({ length: nodes - 1 }, (_, index) => [index + 2, Math.ceil((index + 1) / 3)] as const);
   return {
@@ -101,7 +98,10 @@ export function makeMeasurements(overrides: Partial<Measurements> = {}, made: Ma
       t99: times(1),
       t999: times(1.1),
       t100: times(1.2),
-      ...unrecordedSpread,
+      account: null,
+      t99Iqm: null,
+      arrival: emptySummary,
+      slowest: [],
       cdf: sorted.map((time, index) => ({ time, share: (index + 1) / sorted.length })),
       byKey: [{ key: "node", published: 40, t50: times(0.5), t99: times(1), t99Iqm: null, deliveries: null }],
     },
@@ -199,9 +199,7 @@ export function makeMeasurements(overrides: Partial<Measurements> = {}, made: Ma
   };
 }
 
-export const emptySummary: Summary<number> = summarize([]);
-
-const unrecordedSpread = { account: null, t99Iqm: null, arrival: emptySummary, slowest: [] };
+const emptySummary = summarize([]);
 
 /** What a run looks like in which nothing was published and nobody was reached. */
 export function makeEmptyMeasurements(): Measurements {
@@ -211,20 +209,17 @@ export function makeEmptyMeasurements(): Measurements {
     ...rest,
     membership: { time: null, complete: false, changes: [], series: [{ time: 0, share: 0.5 }], down: 0 },
     settled: { time: null, beforeFaults: null },
-    isSplit: false,
     dissemination: {
+      ...rest.dissemination,
       published: 0,
       complete: 0,
-      incomplete: 0,
       deliveries: 0,
-      undelivered: 0,
       overtaken: 0,
       t50: emptySummary,
       t90: emptySummary,
       t99: emptySummary,
       t999: emptySummary,
       t100: emptySummary,
-      ...unrecordedSpread,
       cdf: [],
       byKey: [],
     },
@@ -233,14 +228,7 @@ export function makeEmptyMeasurements(): Measurements {
       ...bytes,
       total: 0,
       messages: 0,
-      byKind: {
-        "request-first": none,
-        "request-delta": none,
-        "response-first": none,
-        "response-delta": none,
-        "response-ack": none,
-        "response-forward": none,
-      },
+      byKind: Object.fromEntries(messageKinds.map((kind) => [kind, none])),
       byComponent: { stamps: 0, identity: 0, envelope: 0, infos: 0 },
       changedStamps: null,
       infosByKey: [],
@@ -256,8 +244,6 @@ export function makeEmptyMeasurements(): Measurements {
       wireRate: emptySummary,
       perSecond: { bin: bytes.perSecond.bin, infos: [], stamps: [], identity: [], envelope: [], wire: [] },
       coldStart: null,
-      steadyBeforeFaults: null,
-      recovery: null,
       steady: null,
     },
     infos: { sent: 0, received: 0, fresh: 0, redundancy: null, refused: [] },
@@ -384,7 +370,7 @@ export function makeScenario(overrides: Partial<Scenario> = {}, nodes = 10): Sce
 }
 
 /** A small linear congruential generator: the same made-up metrics every time. */
-export function makeDice(seed: number): () => number {
+function makeDice(seed: number): () => number {
   let state = (seed * 2654435761) >>> 0;
   return () => {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
@@ -404,18 +390,12 @@ function growth(complete: number, endTime: number, nodes: number): { time: numbe
 function spread(total: number, nodes: number, dice: () => number): number[] {
   const weights = Array.from({ length: nodes }, () => 0.5 + dice() + (dice() < 0.04 ? 3 : 0));
   const all = sum(weights);
-  return shares(
-    total,
-    weights.map((weight) => weight / all),
-  );
+  const proportions = weights.map((weight) => weight / all);
+  return shares(total, proportions);
 }
 
 /** Whole numbers in these proportions that add up to the total; the last takes what rounding left. */
 function shares(total: number, proportions: readonly number[]): number[] {
   const parts = proportions.slice(0, -1).map((share) => Math.floor(total * share));
   return [...parts, total - sum(parts)];
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((all, value) => all + value, 0);
 }

@@ -4,7 +4,7 @@ import { keyMetrics } from "../../../src/report/run/key-metrics.ts";
 import { buildReport, serializeReport } from "../../../src/report/run/report.ts";
 import { metricByName, metrics } from "../../../src/scenario/metrics/catalog.ts";
 import { madeReport, madeReports } from "../made-reports.ts";
-import { makeMeasurements, makeScenario, noCourse } from "../make-measurements.ts";
+import { makeMeasurements, makeScenario, runWith } from "../make-measurements.ts";
 
 describe("metrics", () => {
   it("are the same for every run, without duplicates", { tags: "slow" }, () => {
@@ -58,8 +58,7 @@ describe("report.json", () => {
     const build = (matrix: number[]) => {
       const scenario = makeScenario();
       const network = { ...scenario.network, sites, latency: matrix };
-      const run = { seed: 1, fingerprint: "", course: noCourse, measurements: makeMeasurements() };
-      return buildReport({ ...scenario, network }, [run]).scenario.network.latency;
+      return buildReport({ ...scenario, network }, [runWith(makeMeasurements())]).scenario.network.latency;
     };
     const summary = build(latency);
     expect(summary).toMatchObject({ kind: "summary", values: { count: 10_000, min: 0, max: 198_000 } });
@@ -74,7 +73,7 @@ describe("report.json", () => {
 it("an application's unhandled errors in any seed violate a verdict, which names the first and the worst seed", () => {
   const runs = [0, 2, 5].map((count, index) => {
     const measurements = makeMeasurements({ appErrors: { count, first: count ? [{ text: "boom" }] : [] } });
-    return { seed: index + 1, fingerprint: "", course: noCourse, measurements };
+    return runWith(measurements, index + 1);
   });
   const finding = "boom (2 unhandled errors in seed 2; 2 of 3 seeds affected)";
   const bounds = [{ met: false, value: 5, worstSeed: 3 }];

@@ -3,25 +3,17 @@ import type { ExpectedValue } from "../../../src/measure/measurements.ts";
 import { verdictsOn } from "../../../src/report/run/verdicts.ts";
 import type { Expectation } from "../../../src/scenario/expect/settings.ts";
 import { metrics } from "../../../src/scenario/metrics/catalog.ts";
-import { makeMeasurements, noCourse } from "../make-measurements.ts";
+import { makeMeasurements, runWith } from "../make-measurements.ts";
 
 const second = 1e9;
 const whole = { keys: null, nodes: null, from: 0, to: Number.POSITIVE_INFINITY };
 
 /** The verdict on one expectation; a run for each value, with seeds from 1. */
 function verdict(overrides: Partial<Expectation>, values: readonly (number | null | ExpectedValue)[]) {
-  const expectation: Expectation = {
-    metric: "bytes.total",
-    scope: whole,
-    over: "worst" as const,
-    min: null,
-    max: null,
-    ...overrides,
-  };
+  const expectation = { metric: "bytes.total", scope: whole, over: "worst", min: null, max: null, ...overrides };
   const runs = values.map((value, index) => {
     const expected = typeof value === "number" ? { value } : (value ?? { value: null, why: "never" as const });
-    const measurements = makeMeasurements({ expected: [expected] }, { endTime: 3 * second });
-    return { seed: index + 1, fingerprint: "", course: noCourse, measurements };
+    return runWith(makeMeasurements({ expected: [expected] }, { endTime: 3 * second }), index + 1);
   });
   return verdictsOn([expectation], runs)[0]!;
 }

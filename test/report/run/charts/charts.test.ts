@@ -1,13 +1,16 @@
 import { describe, expect, it } from "vitest";
 import { second } from "../../../../src/kernel/time.ts";
+import { formatDuration } from "../../../../src/kernel/units.ts";
 import type { Picture } from "../../../../src/report/charts/picture.ts";
 import { comparisonPicture } from "../../../../src/report/compare/chart-comparison.ts";
+import { membershipPicture } from "../../../../src/report/run/charts/chart-membership.ts";
 import { runPictures } from "../../../../src/report/run/charts/charts.ts";
 import { buildReport, type Report } from "../../../../src/report/run/report.ts";
 import { terminalSummary } from "../../../../src/report/run/summary/terminal.ts";
+import { reportOf as simulatedReport } from "../../../measure/support.ts";
 import { outlineOf } from "../../charts/outline.ts";
 import { madeReport } from "../../made-reports.ts";
-import { makeMeasurements, makeScenario, noCourse } from "../../make-measurements.ts";
+import { makeMeasurements, makeScenario, runWith } from "../../make-measurements.ts";
 
 const files = (report: Report) => runPictures(report).map(({ file }) => file);
 const pictureOf = (report: Report, file: string) =>
@@ -17,12 +20,7 @@ const side = (report: Report, label: string) => ({ ...report, label, look: { col
 
 function reportOf(...measurements: ReturnType<typeof makeMeasurements>[]): Report {
   const seeds = measurements.map((_, index) => index + 1);
-  const runs = measurements.map((measurements, index) => ({
-    seed: index + 1,
-    fingerprint: "",
-    course: noCourse,
-    measurements,
-  }));
+  const runs = measurements.map((one, index) => runWith(one, index + 1));
   return buildReport(makeScenario({ seeds }), runs);
 }
 
@@ -84,51 +82,24 @@ describe("the charts of a run", () => {
     ];
     for (const file of ["convergence", "bandwidth"])
       expect(pictureOf(reportOf(made), file).panels[0]!.bands).toEqual(expected);
-    expect(
-      comparisonPicture(side(reportOf(made), "a"), side(reportOf(made), "b")).panels.find(
-        ({ name }) => name === "bandwidth",
-      )!.bands,
-    ).toEqual(expected);
+    const { panels } = comparisonPicture(side(reportOf(made), "a"), side(reportOf(made), "b"));
+    expect(panels.find(({ name }) => name === "bandwidth")!.bands).toEqual(expected);
     const { bands } = pictureOf(reportOf(made, { ...made, faults: [fault] }), "bandwidth").panels[0]!;
     expect(bands!.map(({ label }) => label.endsWith(", in some runs"))).toEqual([false, true]);
   });
 });
 
 describe("the median of several seeds", () => {
-  const times = [4.78, 1.2, 4.09, 5.48].map((seconds) => seconds * second);
-  const runs = times.map((time) =>
-    makeMeasurements(
-      {
-        membership: {
-          time,
-          complete: true,
-          changes: [],
-          series: [
-            { time: 0, share: 0 },
-            { time, share: 1 },
-          ],
-          down: 0,
-        },
-      },
-      { endTime: 10 * second, bin: second },
-    ),
-  );
+  const runOf = (time: number | null) => {
+    const series = [{ time: 0, share: 0 }, ...(time === null ? [] : [{ time, share: 1 }])];
+    const membership = { time, complete: time !== null, changes: [], series, down: 0 };
+    return makeMeasurements({ membership }, { endTime: 10 * second, bin: second });
+  };
+  const runs = [4.78, 1.2, 4.09, 5.48].map((seconds) => runOf(seconds * second));
 
   it.each([
     ["of an even number", runs, "4.09 s"],
-    [
-      "with seeds that never get there",
-      [
-        ...runs,
-        ...[1, 2].map(() =>
-          makeMeasurements(
-            { membership: { time: null, complete: false, changes: [], series: [{ time: 0, share: 0 }], down: 0 } },
-            { endTime: 10 * second, bin: second },
-          ),
-        ),
-      ],
-      "4.78 s",
-    ],
+    ["with seeds that never get there", [...runs, runOf(null), runOf(null)], "4.78 s"],
   ])("%s is the same in label, curve and table", (_, runs, expected) => {
     const report = reportOf(...runs);
     const { marks, curves } = pictureOf(report, "convergence").panels[0]!;
@@ -137,6 +108,18 @@ describe("the median of several seeds", () => {
     const row = terminalSummary(report, 100).match(/^ {2}start-up +(\S+ \S+)/m);
     expect(row![1]).toBe(expected);
   });
+
+  it.each([4, 5])("of %i simulated runs is the same in label, curve and table", (seeds) => {
+    const cluster = { nodes: 6, join: { random: 1 } };
+    const report = simulatedReport({ duration: "8 s", seeds, cluster, network: { sites: { latency: "5 ms" } } });
+    const times = report.runs.map(({ measurements }) => measurements.membership.time ?? Number.POSITIVE_INFINITY);
+    const median = times.sort((a, b) => a - b)[Math.ceil(seeds / 2) - 1]!;
+    const { marks, curves } = membershipPicture(report)!.panels[0]!;
+    expect(marks!.map(({ label }) => label)).toContain(`start-up ${formatDuration(median)} (median)`);
+    expect(curves.find(({ label }) => label.includes("median"))!.points.find(({ y }) => y === 1)!.x).toBe(median);
+    const [row] = terminalSummary(report, 100).match(/^ {2}start-up .*/m)!;
+    expect(row).toMatch(new RegExp(`start-up +${formatDuration(median)} `));
+  });
 });
 
 describe("the chart of a comparison", () => {
@@ -144,9 +127,7 @@ describe("the chart of a comparison", () => {
     const [a, b] = ["full", "delta"].map((highWaterStamps) => {
       const made = makeScenario();
       const protocol = { ...made.protocol, highWaterStamps } as typeof made.protocol;
-      return buildReport({ ...made, protocol }, [
-        { seed: 1, fingerprint: "", course: noCourse, measurements: makeMeasurements() },
-      ]);
+      return buildReport({ ...made, protocol }, [runWith(makeMeasurements())]);
     });
     const picture = comparisonPicture(side(a!, "a.yaml"), side(b!, "b.yaml"));
     expect(picture.heading).toBe("made-up\nhigh water stamps: full against delta");

@@ -3,7 +3,7 @@ import { renderSummary } from "../../../../src/report/html/page.ts";
 import { buildReport, type Report } from "../../../../src/report/run/report.ts";
 import { runPage } from "../../../../src/report/run/summary/page.ts";
 import { madeReport, madeReports } from "../../made-reports.ts";
-import { makeMeasurements, makeScenario, noCourse } from "../../make-measurements.ts";
+import { makeMeasurements, makeScenario, runWith } from "../../make-measurements.ts";
 
 const options = {
   recording: null,
@@ -13,6 +13,10 @@ const options = {
 };
 
 const summaryOf = (report: Report, changes = {}) => renderSummary(runPage(report, { ...options, ...changes }));
+
+const made = makeMeasurements();
+const summaryWithBytes = (changes: object) =>
+  summaryOf(buildReport(makeScenario(), [runWith({ ...made, bytes: { ...made.bytes, ...changes } })]));
 
 describe("summary.md", () => {
   it.each(Object.keys(madeReports))("reads well: %s", async (name) => {
@@ -37,23 +41,15 @@ describe("summary.md", () => {
   });
 
   it("shows the rest that a table leaves out", () => {
-    const made = makeMeasurements();
-    const bytes = { ...made.bytes, byComponent: { ...made.bytes.byComponent, stamps: 0 } };
-    const report = buildReport(makeScenario(), [
-      { seed: 1, fingerprint: "", course: noCourse, measurements: { ...made, bytes } },
-    ]);
-    const line = summaryOf(report)
+    const line = summaryWithBytes({ byComponent: { ...made.bytes.byComponent, stamps: 0 } })
       .split("\n")
       .find((candidate) => candidate.startsWith("| not accounted for"))!;
-    expect(line.split("|")[2]!.trim()).toBe(lacking(made.bytes.byComponent.stamps));
+    expect(line.split("|")[2]!.trim()).toBe(made.bytes.byComponent.stamps.toLocaleString("en-US"));
   });
 
   it("escapes bars in keys", () => {
-    const made = makeMeasurements();
     const infosByKey = [{ key: "a|b", infos: 1, bytes: made.bytes.byComponent.infos }];
-    const measurements = { ...made, bytes: { ...made.bytes, infosByKey } };
-    const report = buildReport(makeScenario(), [{ seed: 1, fingerprint: "", course: noCourse, measurements }]);
-    expect(summaryOf(report)).toMatch(/\| `a\\\|b` +\| +1 \|/);
+    expect(summaryWithBytes({ infosByKey })).toMatch(/\| `a\\\|b` +\| +1 \|/);
   });
 
   it("has the command that repeats the run", () => {
@@ -63,7 +59,3 @@ describe("summary.md", () => {
     expect(text).not.toContain("![");
   });
 });
-
-function lacking(bytes: number): string {
-  return String(bytes).replace(/\B(?=(?:\d{3})+$)/g, ",");
-}
