@@ -92,3 +92,25 @@ test.each([
   expect(allowanceAdvice(defectsIn([metrics]))).toMatch(advice);
   expect(allowanceAdvice(defectsIn([metrics, { overloaded: 1 }]))).not.toContain("longer");
 });
+
+test.for([
+  [[1, 1, 1], []],
+  [[0.5, 1, 1], [{ seeds: [1], severity: 0.5 }]],
+  [[1, 1, 0.999999], [{ seeds: [3] }]],
+  [[0.75, 1, 0.5], [{ seeds: [3, 1], severity: 0.5 }]],
+  [[1, 0.5, 0.5], [{ seeds: [2, 3], severity: 0.5 }]],
+])("seeds that deliver %j are judged by the worst", ([shares, expected]) => {
+  expect(defectsIn(shares.map((share) => ({ [delivered]: share })))).toMatchObject(expected);
+});
+
+test.for([
+  ["faults", { faults: [{ at: "2 s", crash: 3 }] }],
+  ["packet loss", { network: { sites: { latency: "1 ms" }, loss: "1 %" } }],
+  ["memberlist", { protocol: { preset: "memberlist-lan" } }],
+])("with %s, the seeds together may lose under 1 percent, unless the cluster is split", ([, fields]) => {
+  const metricsOf = (unlucky) => defectsIn([unlucky, ...Array(9).fill({})], fields).map(({ metric }) => metric);
+  expect(metricsOf({ [delivered]: 0.901 })).toEqual([]);
+  expect(metricsOf({ [delivered]: 0.901, "dissemination.undecided": 2 })).toEqual([]);
+  expect(metricsOf({ [delivered]: 0.899 })).toEqual([delivered]);
+  expect(metricsOf({ [delivered]: 0.999, "recovery.split": 1e9, splitOnlyByFaults: 1 })).toEqual([delivered]);
+});

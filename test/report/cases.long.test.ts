@@ -6,12 +6,8 @@ import { reportOf } from "../measure/support.ts";
 const cases = fileURLToPath(new URL("cases/", import.meta.url));
 
 async function said(command: string, ...more: string[]) {
-  const quiet = { validate: [], tune: ["--out", folderWith()], explain: [] }[command.split(" ")[0]] ?? [
-    "--out",
-    folderWith(),
-    "--no-charts",
-    "--no-html",
-  ];
+  const quiet = /^(?:validate|explain) /.test(command) ? [] : ["--out", folderWith()];
+  if (/^(?:run|compare) /.test(command)) quiet.push("--no-charts", "--no-html");
   const { code, out, err } = await gossipsim(cases, [...command.split(" "), ...more, "--allow-code", ...quiet], {
     textWidth: () => 1000,
   });
@@ -196,13 +192,8 @@ test("tune warns of settings that no fault has tested, and not once one does", a
   expect((await said(command)).text).toMatch(
     /\n +WARNING: protocol.probeInterval=1 h may break failure detection, which no fault tests/,
   );
-  const { text } = await said(
-    command,
-    "--set",
-    "faults=[{ powerOff: 6, at: 3 s }]",
-    "--set",
-    "expect.detection.dead.max=11s",
-  );
+  const faults = "faults=[{ powerOff: 6, at: 3 s }]";
+  const { text } = await said(command, "--set", faults, "--set", "expect.detection.dead.max=11s");
   expect(text).not.toMatch(/may break failure detection|--set '?protocol.probeInterval=1 h/);
 });
 

@@ -11,6 +11,10 @@ function compare(before: Metrics, after: Metrics, tolerances = []): Comparison {
   return compareRecords(makeRecord(makeRun(1, before)), makeRecord(makeRun(1, after, fingerprint)), { tolerances });
 }
 
+/** A seed for each of these totals. */
+const record = (...values: (number | null)[]) =>
+  makeRecord(...values.map((value, index) => makeRun(index + 1, { "bytes.total": value }, `${value}`)));
+
 describe("two records", () => {
   it("that are equal have no differences", () => {
     const same = compare({ "bytes.total": 5, "settled.time": null }, { "bytes.total": 5, "settled.time": null });
@@ -50,8 +54,6 @@ describe("two records", () => {
   });
 
   it("are compared seed by seed", () => {
-    const record = (...values: (number | null)[]) =>
-      makeRecord(...values.map((value, index) => makeRun(index + 1, { "bytes.total": value }, `${value}`)));
     const { changes, seeds, divergences } = compareRecords(
       record(100, 200, 300, 400, 500, null),
       record(110, 220, 300, 400, 520, 7),
@@ -68,8 +70,6 @@ describe("two records", () => {
   });
 
   it("are neither better nor worse when seeds disagree, and have no interval with fewer than five", () => {
-    const record = (...values: number[]) =>
-      makeRecord(...values.map((value, index) => makeRun(index + 1, { "bytes.total": value }, `${value}`)));
     const changeOf = (before: number[], after: number[]) =>
       compareRecords(record(...before), record(...after)).changes[0]!;
     expect(changeOf([10, 10], [11, 14])).toMatchObject({ interval: null, direction: "worse" });
@@ -79,24 +79,19 @@ describe("two records", () => {
     expect(changeOf([10, 10, 10, 10, 10], [12, 12, 13, 12, 12]).direction).toBe("worse");
   });
 
-  it("can differ within tolerances", () => {
-    const before = { "bytes.total": 100, "bytes.infos": 50 };
-    const verdict = (after: Metrics, ...tolerances: [string, number][]) =>
-      compare(
-        before,
-        after,
-        tolerances.map(([metrics, tolerance]) => ({ metrics, tolerance })),
-      ).verdict;
-    expect(verdict({ "bytes.total": 101, "bytes.infos": 50 }, ["*", 0.01])).toBe("tolerated");
-    expect(verdict({ "bytes.total": 102, "bytes.infos": 50 }, ["*", 0.01])).toBe("changed");
-    expect(verdict({ "bytes.total": 98, "bytes.infos": 50 }, ["*", 0.01])).toBe("changed");
-    expect(verdict({ "bytes.total": 99, "bytes.infos": 49 }, ["bytes.total", 0.01])).toBe("changed");
+  it.each([
+    [101, 50, { "*": 0.01 }, "tolerated"],
+    [102, 50, { "*": 0.01 }, "changed"],
+    [98, 50, { "*": 0.01 }, "changed"],
+    [99, 49, { "bytes.total": 0.01 }, "changed"],
     // The last entry that fits holds.
-    expect(verdict({ "bytes.total": 102, "bytes.infos": 50 }, ["bytes.*", 0.5], ["bytes.total", 0.01])).toBe("changed");
-    expect(verdict({ "bytes.total": 102, "bytes.infos": 50 }, ["bytes.total", 0.01], ["bytes.*", 0.5])).toBe(
-      "tolerated",
-    );
-    expect(verdict({ "bytes.total": null, "bytes.infos": 50 }, ["*", 1])).toBe("changed");
+    [102, 50, { "bytes.*": 0.5, "bytes.total": 0.01 }, "changed"],
+    [102, 50, { "bytes.total": 0.01, "bytes.*": 0.5 }, "tolerated"],
+    [null, 50, { "*": 1 }, "changed"],
+  ])("with %s of 100 bytes and %i of 50 in infos, under %j, are %s", (total, infos, allowed, verdict) => {
+    const tolerances = Object.entries(allowed).map(([metrics, tolerance]) => ({ metrics, tolerance }));
+    const after = { "bytes.total": total, "bytes.infos": infos };
+    expect(compare({ "bytes.total": 100, "bytes.infos": 50 }, after, tolerances).verdict).toBe(verdict);
   });
 
   it("with different fingerprints differ, even if no metric does", () => {

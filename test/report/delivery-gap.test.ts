@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { deliveryGapOf, lossesAmong } from "../../src/report/compare/delivery-gap.ts";
 
-const side = (metrics: Record<string, number>, task = "same") => ({ runs: Array(5).fill({ metrics, task }) });
+const side = (metrics: object, task = "same", seeds = 5) => ({ runs: Array(seeds).fill({ metrics, task }) });
 
 test.each([
   ["half the saving", 50, 75, null],
@@ -34,4 +34,16 @@ test("a side is held to the one that did most of the same task, wherever that st
   const published = (count, task) => side({ "workload.updates": count }, task);
   const sides = [published(400, "heavy"), published(50, "light"), published(100, "light"), published(70, "light")];
   expect(lossesAmong(sides).map((loss) => loss !== null)).toEqual([false, true, false, true]);
+});
+
+test("fewer updates are a loss only against a side with the same task", () => {
+  const published = (count, task) => side({ "workload.updates": count }, task, 1);
+  const [large, tiny, small] = [published(40, "large"), published(1, "small"), published(10, "small")];
+  expect(deliveryGapOf(small, large)).toMatchObject({ isLoss: false, isLighter: true });
+  expect(lossesAmong([large, tiny, small]).map(Boolean)).toEqual([false, true, false]);
+});
+
+test("skipped values are named, but keep no side out of a ranking", () => {
+  const [half, none] = [0.5, 0].map((share) => side({ "workload.overtaken": share }, "", 1));
+  expect(deliveryGapOf(half, none)).toMatchObject({ isLoss: false, words: expect.stringContaining("skipped 50 %") });
 });

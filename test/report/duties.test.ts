@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { compareToBaseline } from "../../src/report/check/baseline-comparison.ts";
 import { formatChange } from "../../src/report/check/headline.ts";
-import { deliveryGapOf, lossesAmong } from "../../src/report/compare/delivery-gap.ts";
 import { lapsesOf } from "../../src/report/compare/duties.ts";
 import { recordOf } from "../../src/report/run/record.ts";
 import { headlineMetrics } from "../../src/scenario/expect/threshold.ts";
@@ -69,24 +68,6 @@ test.each([
     return runsOf("workload.kinds", [all.length], Object.fromEntries(counts));
   };
   expect(lapsesOf(side(is), side(was)).map(({ words }) => words)).toEqual(words);
-});
-
-test("fewer updates are a loss only against a side with the same task", () => {
-  const side = (updates: number, task: string) => ({ runs: [{ metrics: { "workload.updates": updates }, task }] });
-  expect(deliveryGapOf(side(10, "small"), side(40, "large"))).toMatchObject({ isLoss: false, isLighter: true });
-  expect(lossesAmong([side(40, "large"), side(1, "small"), side(10, "small")]).map(Boolean)).toEqual([
-    false,
-    true,
-    false,
-  ]);
-});
-
-test("skipped values are named, but keep no side out of a ranking", () => {
-  const side = (share: number) => ({ runs: [{ metrics: { "workload.overtaken": share }, task: "" }] });
-  expect(deliveryGapOf(side(0.5), side(0))).toMatchObject({
-    isLoss: false,
-    words: expect.stringContaining("skipped 50 %"),
-  });
 });
 
 test("neither a wide threshold, nor other metrics, nor a tolerance excuses a lapse", () => {

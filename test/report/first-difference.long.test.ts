@@ -2,11 +2,11 @@ import { describe, expect, it } from "vitest";
 import { fingerprint } from "../../src/measure/events/fingerprint.ts";
 import { firstDifference, type ReplayableRun } from "../../src/report/compare/first-difference.ts";
 import { replayWindow } from "../../src/runner/replay-window.ts";
-import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { dump } from "../measure/dump.ts";
 import fc from "../property.ts";
 import { run } from "../running.ts";
+import { parse } from "../scenario/support.ts";
 import { isRelease } from "../tier.ts";
 
 /** What settings are laid over; short keys, so that no line is cut. */
@@ -24,13 +24,6 @@ faults:
   - { at: 6 s, crash: [5], restart: 2 s }
 `;
 
-function scenario(overrides: readonly string[] = []): Scenario {
-  const read = (path: string): string => {
-    throw new Error(`no file ${path}`);
-  };
-  return parseScenario({ file: "base.yaml", text: base, read, overrides });
-}
-
 interface MadeRun extends ReplayableRun {
   readonly scenario: Scenario;
   readonly seed: number;
@@ -39,17 +32,17 @@ interface MadeRun extends ReplayableRun {
 }
 
 function made(overrides: readonly string[], seed = 1): MadeRun {
-  const laidOver = scenario(overrides);
+  const scenario = parse(base, { overrides });
   const probe = fingerprint();
-  run(laidOver, { seed, probes: [probe] });
+  run(scenario, { seed, probes: [probe] });
   const one: MadeRun = {
-    scenario: laidOver,
+    scenario,
     seed,
     course: probe.trail(),
     replays: 0,
     replay: async (window) => {
       one.replays++;
-      return replayWindow(laidOver, seed, "counted", window);
+      return replayWindow(scenario, seed, "counted", window);
     },
   };
   return one;

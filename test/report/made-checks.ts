@@ -10,22 +10,12 @@ type Tolerances = ComparisonRules["tolerances"];
 /** The cases that every reporter has to cope with, by what is special about them. */
 export const madeChecks: Readonly<Record<string, () => CheckedScenario>> = {
   ok: () => checked("ok", compared(usual, usual)),
-  tolerated: () =>
-    checked("tolerated", compared(usual, { ...usual, "bytes.total": 1_001_000, "bytes.infos": 601_000 }, leeway)),
-  "beyond-tolerance": () =>
-    checked("beyond-tolerance", compared(usual, { ...usual, "bytes.total": 1_001_000, "hops.max": 5 }, leeway)),
-  better: () =>
-    checked(
-      "better",
-      compared(usual, { ...usual, "bytes.total": 800_000, "bytes.stamps": 100_000, "bytes.wire": 1_200_000 }),
-    ),
-  worse: () =>
-    checked(
-      "worse",
-      compared(usual, { ...usual, "membership.time": null, "bytes.total": 1_000_001, "bytes.infos": 600_001 }),
-    ),
+  tolerated: () => changed("tolerated", { "bytes.total": 1_001_000, "bytes.infos": 601_000 }, leeway),
+  "beyond-tolerance": () => changed("beyond-tolerance", { "bytes.total": 1_001_000, "hops.max": 5 }, leeway),
+  better: () => changed("better", { "bytes.total": 800_000, "bytes.stamps": 100_000, "bytes.wire": 1_200_000 }),
+  worse: () => changed("worse", { "membership.time": null, "bytes.total": 1_000_001, "bytes.infos": 600_001 }),
   "violated-expectation": () => ({
-    ...checked("violated-expectation", compared(usual, { ...usual, redundancy: 0.31 })),
+    ...changed("violated-expectation", { redundancy: 0.31 }),
     expectations: [
       { label: "membership.time at most 2 s", met: true, words: "1.32 s" },
       { label: "bytes.total at most 500 KB", met: false, words: "1,000,000 B, 100 % over" },
@@ -112,17 +102,17 @@ export function lighterCheck(): CheckedScenario {
 export function grownChecks(count: number): CheckedScenario[] {
   return Array.from({ length: count }, (_, index) => {
     const more = 10_000 * (index + 1);
-    const after = {
-      ...usual,
-      "bytes.total": 1_000_000 + more,
-      "bytes.infos": 600_000 + more,
-      "bytes.wire": 1_400_000 + 1.4 * more,
-    };
-    return checked(`grown-${index + 1}`, compared(usual, after));
+    const bytes = { "bytes.total": 1e6 + more, "bytes.infos": 6e5 + more, "bytes.wire": 1.4e6 + 1.4 * more };
+    return changed(`grown-${index + 1}`, bytes);
   });
 }
 
 const leeway: Tolerances = [{ metrics: "bytes.*", tolerance: 0.01 }];
+
+/** A scenario in which these of the usual metrics have changed. */
+function changed(name: string, metrics: Metrics, tolerances?: Tolerances): CheckedScenario {
+  return checked(name, compared(usual, { ...usual, ...metrics }, tolerances));
+}
 
 function compared(before: Metrics, after: Metrics, tolerances: Tolerances = []) {
   return compareRecords(record([before], "a"), record([after], before === after ? "a" : "b"), { tolerances });

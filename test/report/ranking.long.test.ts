@@ -11,21 +11,17 @@ const cardOf = (sides) => sideBySide(sides).scorecard;
 
 const ratiosIn = ({ rows }, label) => rows.find((row) => row.label === label).cells.map(({ ratio }) => ratio);
 
+/** A side whose runs have the metrics of the `report`, but for those that `changedIn` gives for each. */
+function sideWith(name, report, changedIn) {
+  const runs = report.runs.map((run, index) => ({ ...run, metrics: { ...run.metrics, ...changedIn(index) } }));
+  return { name, report: { ...report, runs } };
+}
+
 test("too few seeds for a ranking still show a plain difference", () => {
   const report = reportOf({ seeds: 3, duration: "3 s", cluster: { nodes: 2 } });
+  const timed = (time) => Object.fromEntries(["p50", "iqm", "mean"].map((name) => [`dissemination.t99.${name}`, time]));
   const sides = Object.entries({ ring: [14, 15, 17.2], random: [1.9, 2, 2.1], star: [2.2, 1.9, 2.1] }).map(
-    ([name, times]) => {
-      const runs = report.runs.map((run, seed) => ({
-        ...run,
-        metrics: {
-          ...run.metrics,
-          "dissemination.t99.p50": 1e8 * times[seed],
-          "dissemination.t99.iqm": 1e8 * times[seed],
-          "dissemination.t99.mean": 1e8 * times[seed],
-        },
-      }));
-      return { name, report: { ...report, runs } };
-    },
+    ([name, times]) => sideWith(name, report, (index) => timed(1e8 * times[index])),
   );
   const [{ scorecard, standing }, sweep] = [sideBySide(sides), sweepOf(sides)];
   expect([standing.best, bestPointsIn(sweep)]).toEqual([[], []]);
@@ -54,8 +50,7 @@ test("a large saving across sites makes a side best, unless that side delivered 
   const report = reportOf({ seeds: 5, duration: "10 s", cluster: { nodes: 2 }, assumed: ["size"] });
   const side = (name, rate, delivered = 1) => {
     const changed = { "steady.crossSiteWirePerSecond": rate, "steady.needs": 0, "dissemination.delivered": delivered };
-    const runs = report.runs.map((run) => ({ ...run, metrics: { ...run.metrics, ...changed } }));
-    return { name, report: { ...report, runs } };
+    return sideWith(name, report, () => changed);
   };
   const against = (other) => sideBySide([side("flat", 900), other]);
   const { standing, scorecard } = against(side("zoned", 300));

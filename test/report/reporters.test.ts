@@ -1,7 +1,7 @@
 import { XMLParser, XMLValidator } from "fast-xml-parser";
 import { describe, expect, test } from "vitest";
 import { htmlOf } from "../../src/report/blocks/blocks.ts";
-import { outcomeOf, type Recording } from "../../src/report/check/checked.ts";
+import { outcomeOf } from "../../src/report/check/checked.ts";
 import { checkedGithub } from "../../src/report/check/github.ts";
 import { headline } from "../../src/report/check/headline.ts";
 import { checkedJson } from "../../src/report/check/json.ts";
@@ -13,21 +13,17 @@ import { grownChecks, hugeCheck, lighterCheck, madeChecks } from "./made-checks.
 
 const made = Object.values(madeChecks).map((make) => make());
 
-describe("checked scenarios", () => {
-  const all = made;
-  const text = (recording: Recording) => checkedText(all, recording, true);
-
-  test.each([
-    ["text", "txt", text],
-    ["junit", "xml", (recording: Recording) => checkedJunit(all, recording)],
-    ["github", "txt", (recording: Recording) => checkedGithub(all, recording)],
-    ["markdown", "md", (recording: Recording) => checkedMarkdown(all, recording)],
-  ] as const)("as %s", async (reporter, extension, render) => {
-    await expect(render("none")).toMatchFileSnapshot(`snapshots/checked-made-${reporter}.${extension}`);
-  });
+test.each([
+  ["text", "txt", () => checkedText(made, "none", true)],
+  ["junit", "xml", () => checkedJunit(made, "none")],
+  ["github", "txt", () => checkedGithub(made, "none")],
+  ["markdown", "md", () => checkedMarkdown(made, "none")],
+  ["json", "txt", () => checkedJson(made, "none")],
+])("checked scenarios as %s", async (reporter, extension, render) => {
+  await expect(render()).toMatchFileSnapshot(`snapshots/checked-made-${reporter}.${extension}`);
 });
 
-describe("that were recorded instead of compared", () => {
+describe("scenarios that were recorded instead of compared", () => {
   const all = made.filter(({ failed, expectations }) => failed.length === 0 && expectations.length === 0);
 
   test("a failed run", async () => {
@@ -138,6 +134,7 @@ describe("JUnit XML", () => {
   const all = [...made, hugeCheck("huge", 300)];
   const xml = checkedJunit(all, "none");
   const { testsuites } = read(xml) as { testsuites: Element };
+  const suites = testsuites.testsuite as Element[];
 
   test("is well-formed", () => {
     expect(XMLValidator.validate(xml)).toBe(true);
@@ -157,7 +154,6 @@ describe("JUnit XML", () => {
   });
 
   test("has correct counts", () => {
-    const suites = testsuites.testsuite as Element[];
     for (const suite of suites) {
       const cases = suite.testcase as Element[];
       const count = (result: string) => String(cases.filter((one) => one[result] !== undefined).length);
@@ -182,16 +178,14 @@ describe("JUnit XML", () => {
   });
 
   test("gives each test case a unique name that does not depend on the result", () => {
-    const names = (testsuites.testsuite as Element[]).map((suite) =>
-      (suite.testcase as Element[]).map((one) => one["@name"] as string),
-    );
+    const names = suites.map((suite) => (suite.testcase as Element[]).map((one) => one["@name"] as string));
     for (const list of names) expect(new Set(list).size).toBe(list.length);
     const baselines = names.map((list) => list.filter((name) => name.startsWith("baseline: ")).join());
     expect(new Set(baselines).size).toBe(1);
   });
 
   test("has a failure for each scenario that the text reports as changed, and no others", () => {
-    for (const suite of testsuites.testsuite as Element[]) {
+    for (const suite of suites) {
       const checked = all.find(({ name }) => name === suite["@name"])!;
       const met = suite["@failures"] === "0" && suite["@errors"] === "0";
       expect(`${checked.name}: ${met}`).toBe(`${checked.name}: ${outcomeOf(checked) === "ok"}`);
@@ -256,17 +250,6 @@ describe("Markdown", () => {
     expect(text).not.toContain("too long");
     expect(text.match(/\| `infos\.bytes\.key-/g)).toHaveLength(3000);
   });
-});
-
-test("JSON", async () => {
-  await expect(checkedJson(made, "none")).toMatchFileSnapshot("snapshots/checked-made-json.txt");
-});
-
-test("has all results", () => {
-  const read = JSON.parse(checkedJson(made, "none")) as { scenarios: { name: string; outcome: string }[] };
-  expect(read.scenarios.map(({ name, outcome }) => [name, outcome])).toEqual(
-    made.map((checked) => [checked.name, outcomeOf(checked)]),
-  );
 });
 
 /** An element as the parser gives it: attributes with an @, children in lists. */

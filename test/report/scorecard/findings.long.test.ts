@@ -7,13 +7,14 @@ const news = "workload: [{ key: news, from: 1, every: 1 s, size: 100 B }]";
 const scenario = (nodes, latency, more = "") =>
   `version: 2\ncluster: { nodes: ${nodes} }\nnetwork: { sites: { latency: ${latency} } }\n${news}\n${more}`;
 
-async function asked(text, line) {
+async function output(text, line) {
   const [command, ...options] = line.split(" ");
-  const { out } = await gossipsim(folderWith({ "s.yaml": text }), [
-    ...[command, "s.yaml", ...options],
-    ...["--json", "--no-charts", "--no-html"],
-  ]);
-  const { rows, sentences } = JSON.parse(out).scorecard;
+  const folder = folderWith({ "s.yaml": text });
+  return (await gossipsim(folder, [command, "s.yaml", ...options, "--no-charts", "--no-html"])).out;
+}
+
+async function asked(text, line) {
+  const { rows, sentences } = JSON.parse(await output(text, `${line} --json`)).scorecard;
   const cells = (name) => rows.find(({ label, isDetail }) => label === name && !isDetail).cells;
   const ratios = (name) => cells(name).map(({ ratio }) => ratio);
   return { rows, sentences, cells, ratios };
@@ -47,8 +48,7 @@ test("a sweep marks a large difference in time as it does a smaller one in bytes
 
 test("a sweep over sizes with a fault shows how the fault's figures grow", async () => {
   const text = scenario(8, "5 ms", "faults: [{ at: 10 s, for: 5 s, pause: 2 }]");
-  const line = "sweep s.yaml --vary nodes=4,8 --no-charts --no-html";
-  const { out } = await gossipsim(folderWith({ "s.yaml": text }), line.split(" "));
+  const out = await output(text, "sweep --vary nodes=4,8");
   expect(out.match(/(?<=\()[a-z]+\.[\w.]+(?=\)\n)/g)).toEqual(["fault.slowestUpdate", "fault.peakWirePerSecond"]);
 });
 
@@ -65,16 +65,7 @@ test.each([
   ["cluster.nodes=4,8", false],
   ["cluster.overlay=star,line", true],
 ])("the details of a comparison of %s call changes better or worse: %s", async (vary, isJudged) => {
-  const folder = folderWith({ "s.yaml": scenario(8, "10 ms", "seeds: 5") });
-  const { out } = await gossipsim(folder, [
-    "compare",
-    "s.yaml",
-    "--vary",
-    vary,
-    "--verbose",
-    "--no-charts",
-    "--no-html",
-  ]);
+  const out = await output(scenario(8, "10 ms", "seeds: 5"), `compare --vary ${vary} --verbose`);
   expect(out).toMatch(/bytes\.wirePerUpdate|dissemination\.t99/);
   expect(/(?:better|worse)$/m.test(out)).toBe(isJudged);
 });

@@ -77,33 +77,28 @@ test.each([
   expect(bestIn(tuningStanding(plan, sides).standing)).toEqual(best);
 });
 
+const neither = { savings: false, tune: false };
+const onlySavings = { savings: true, tune: false };
+
 // Batching skips updates on purpose, a short outage may be ridden out, and `tune` may be tuning the rate: those are the exceptions.
 test.each([
-  [
-    { "dissemination.delivered": 0.5, "dissemination.incomplete": 60 },
-    "delivered less",
-    { savings: false, tune: false },
-  ],
-  [{ overloaded: 1 }, "fell behind", { savings: false, tune: false }],
-  [{ "membership.share": 0.5 }, "knew fewer members", { savings: false, tune: false }],
-  [{ connected: 0 }, "ended split", { savings: false, tune: false }],
-  [{ "membership.falseDeaths": 9 }, "had false deaths", { savings: false, tune: false }],
-  [
-    { "membership.falseDeaths": 9, "membership.falseDeathsOfHealthy": 0 },
-    "had false deaths",
-    { savings: true, tune: false },
-  ],
-  [{ "recovery.split": 4e10 }, "ended split", { savings: false, tune: false }],
-  [{ running: 0 }, "stopped", { savings: false, tune: false }],
-  [{ "dissemination.delivered": 0.9999 }, "delivered less", { savings: false, tune: false }],
-  [{ "gauges.converged": 0 }, "converged less", { savings: false, tune: false }],
-  [{ "app.errors": 3 }, "threw errors", { savings: false, tune: false }],
-  [{ "workload.sources": 2 }, "published less", { savings: false, tune: false }],
-  [{ "workload.kinds": 1 }, "published less", { savings: false, tune: false }],
-  [{ "readable.keys": 2 }, "held fewer keys", { savings: false, tune: false }],
-  [{ "readable.keys": 70, "readable.growth": 48 }, "leaked keys", { savings: false, tune: false }],
-  [{ "detection.undetected": 1 }, "detected less", { savings: false, tune: false }],
-  [{ "detection.undetected": 1, "detection.excused": 1 }, "detected less", { savings: true, tune: false }],
+  [{ "dissemination.delivered": 0.5, "dissemination.incomplete": 60 }, "delivered less", neither],
+  [{ overloaded: 1 }, "fell behind", neither],
+  [{ "membership.share": 0.5 }, "knew fewer members", neither],
+  [{ connected: 0 }, "ended split", neither],
+  [{ "membership.falseDeaths": 9 }, "had false deaths", neither],
+  [{ "membership.falseDeaths": 9, "membership.falseDeathsOfHealthy": 0 }, "had false deaths", onlySavings],
+  [{ "recovery.split": 4e10 }, "ended split", neither],
+  [{ running: 0 }, "stopped", neither],
+  [{ "dissemination.delivered": 0.9999 }, "delivered less", neither],
+  [{ "gauges.converged": 0 }, "converged less", neither],
+  [{ "app.errors": 3 }, "threw errors", neither],
+  [{ "workload.sources": 2 }, "published less", neither],
+  [{ "workload.kinds": 1 }, "published less", neither],
+  [{ "readable.keys": 2 }, "held fewer keys", neither],
+  [{ "readable.keys": 70, "readable.growth": 48 }, "leaked keys", neither],
+  [{ "detection.undetected": 1 }, "detected less", neither],
+  [{ "detection.undetected": 1, "detection.excused": 1 }, "detected less", onlySavings],
   [{ "detection.dead.max": null }, "detected less", { savings: false, tune: true }],
   [{ "workload.updates": 50 }, "published less", { savings: false, tune: true }],
   [{ "workload.overtaken": 0.4 }, "skipped updates", { savings: true, tune: true }],
@@ -144,6 +139,8 @@ describe("the rule", () => {
     Object.fromEntries(Object.entries(counts).map(([kind, count]) => [`readable.keys.${kind}`, count]));
   const rare = { ...kinds({ a: 7, b: 1 }), "workload.updates.a": 97, "workload.updates.b": 3 };
   const twice = { "workload.updates": 200, "workload.overtaken": 0.5 };
+  const keyless = { "workload.kinds": 0, "readable.keys": null };
+  const leaking = { "readable.keys": 70, "readable.growth": 48 };
   test.each([
     ["a rare kind that loses one update of three", rare, { "workload.updates.b": 2 }, [0], "worse"],
     ["a rare kind that loses two", rare, { "workload.updates.b": 1 }, [0], "worse"],
@@ -155,13 +152,7 @@ describe("the rule", () => {
     ["a rise of the threshold", {}, { [busiest]: 10_500 }, [], "ok"],
     ["a rise just beyond it", {}, { [busiest]: 10_501 }, [0], "worse"],
     ["a slower start-up beside the user's keys", {}, { "membership.time": 9e9 }, [], "ok"],
-    [
-      "a slower start-up without any",
-      { "workload.kinds": 0, "readable.keys": null },
-      { "membership.time": 9e9 },
-      [0],
-      "worse",
-    ],
+    ["a slower start-up without any", keyless, { "membership.time": 9e9 }, [0], "worse"],
     ["a higher rate that is not steady", {}, { "steady.wirePerSecond": 9e5, "steady.needs": 6e10 }, [], "ok"],
     ["a lower rate that is not steady", {}, { "steady.wirePerSecond": 9, "steady.needs": null }, [], "ok"],
     ["a lower bound below the other value", {}, { [tail]: 1, censored: [tail] }, [0], "worse"],
@@ -178,13 +169,7 @@ describe("the rule", () => {
     ["4 % fewer keys", {}, { "readable.keys": 7.68 }, [], "ok"],
     ["6 % fewer keys", {}, { "readable.keys": 7.52 }, [0], "worse"],
     ["a rare kind that is lost", kinds({ a: 7.9, b: 0.1 }), kinds({ b: 0.01 }), [0], "worse"],
-    [
-      "a leak that is fixed",
-      { "readable.keys": 70, "readable.growth": 48 },
-      { "readable.keys": 8, "readable.growth": 0 },
-      [1],
-      "ok",
-    ],
+    ["a leak that is fixed", leaking, { "readable.keys": 8, "readable.growth": 0 }, [1], "ok"],
   ])("judges %s", (_, both, changed, best, result) => {
     const { standing, check } = verdictsOn(times(5, both), times(5, { ...both, ...changed }));
     expect([bestIn(standing), check.result]).toEqual([best, result]);
@@ -229,12 +214,8 @@ describe("the rule", () => {
   });
 
   test("leaves a check undecided for a noisy tail, whatever it saves", () => {
-    expect(
-      verdictsOn(
-        times(3),
-        [4e8, 9e8, 5e9].map((time) => ({ [tail]: time, [wire]: 5e5 })),
-      ).check.result,
-    ).toBe("undecided");
+    const noisy = [4e8, 9e8, 5e9].map((time) => ({ [tail]: time, [wire]: 5e5 }));
+    expect(verdictsOn(times(3), noisy).check.result).toBe("undecided");
   });
 
   test.each([2, 3, 4, 5, 8])("among %i sides, a time and a cost are clearly better from the same seed on", (count) => {
@@ -256,14 +237,10 @@ describe("the rule", () => {
   test.each([
     ["every seed", times(5, { "workload.updates": 99 }), "ok"],
     ["all seeds but one", [{}, ...times(4, { "workload.updates": 99 })], "better"],
-  ])("judges a saving with one update less in %s", (_, seeds, result) =>
-    expect(
-      verdictsOn(
-        times(5),
-        seeds.map((seed) => ({ ...seed, [wire]: 5e5 })),
-      ).check.result,
-    ).toBe(result),
-  );
+  ])("judges a saving with one update less in %s", (_, seeds, result) => {
+    const cheaper = seeds.map((seed) => ({ ...seed, [wire]: 5e5 }));
+    expect(verdictsOn(times(5), cheaper).check.result).toBe(result);
+  });
 
   test("doubts a rare kind that loses an update in most seeds", () => {
     const after = [...times(15, { ...rare, "workload.updates.b": 2 }), ...times(5, rare)];

@@ -18,6 +18,7 @@ import { cardOf, median, reportWith, tail, times, tunedCardOf, wire } from "./co
 
 const busiest = "steady.busiestNodeWirePerSecond";
 const cellsIn = ({ rows }, name) => rows.find(({ metric }) => metric === name).cells;
+const labelled = ({ rows }, name) => rows.find(({ label }) => label === name).cells;
 const ratiosIn = (card, name) => cellsIn(card, name).map(({ ratio }) => ratio);
 const timed = (...milliseconds) => milliseconds.map((time) => ({ [median]: time * 1e6 }));
 const split = { "dissemination.delivered": 0.5, "dissemination.incomplete": 60 };
@@ -162,17 +163,11 @@ test("four sides fit into 100 columns, each row on the line of its label", { tag
       }));
     const card = cardOf(Object.fromEntries(all.map((one, index) => [`${one.name} ${index}`, runsOf(one)])));
     const lines = scorecardLines({ ...card, sentences: [] }, 100);
-    expect(
-      lines.filter((line) => line.length > 100 || line === ""),
-      lines.join("\n"),
-    ).toEqual([]);
+    const misfits = lines.filter((line) => line.length > 100 || line === "");
+    expect(misfits, lines.join("\n")).toEqual([]);
     const values = cellsIn(card, rate).map(({ text, ratio }) => (ratio ? `${text} ${ratio}` : text));
-    expect(
-      lines
-        .find((line) => line.includes("all nodes"))
-        .split(/ {2,}/)
-        .slice(-4),
-    ).toEqual(values);
+    const row = lines.find((line) => line.includes("all nodes"));
+    expect(row.split(/ {2,}/).slice(-4)).toEqual(values);
   });
   await fc.assert(property, { numRuns: cases(1000) });
 });
@@ -223,10 +218,8 @@ test("`setByPresets` lists exactly the conditions in which shipped presets diffe
 
 test.each([true, false])("with descriptors %s, start-up has a value or a reason", (descriptors) => {
   const report = reportOf({ ...base, cluster: { nodes: 2, overlay: "line", descriptors } });
-  const card = sideBySide(
-    ["a", "b"].map((name) => ({ name, report })),
-    ["membership.time"],
-  ).scorecard;
+  const sides = ["a", "b"].map((name) => ({ name, report }));
+  const card = sideBySide(sides, ["membership.time"]).scorecard;
   expect(cellsIn(card, "membership.time")[0].text === "–").toBe(!descriptors);
   expect(card.footnotes.some((note) => note.includes("`cluster.descriptors`"))).toBe(!descriptors);
 });
@@ -241,9 +234,7 @@ test("a narrow table puts the node and the count of seeds below the value", () =
 test("the bill has the ratio of rate times price, and none without a price", () => {
   const { runs } = reportWith(times(2, { "steady.crossSiteWirePerSecond": 1e6 }));
   const sides = [0.01, 0.03, undefined].map((pricePerGB) => ({ name: "", runs, pricePerGB }));
-  const { cells } = scorecardOf(sides, rowsFor(runs), { isCompared: true }).rows.find(
-    ({ label }) => label === "monthly bill",
-  );
+  const cells = labelled(scorecardOf(sides, rowsFor(runs), { isCompared: true }), "monthly bill");
   expect(cells.map(({ ratio }) => ratio)).toEqual([undefined, "3.0×", undefined]);
   expect(cells[2].text).toBe("–");
 });
@@ -265,13 +256,13 @@ test.each([
 
 test("the monthly volume has the ratio of its rate", () => {
   const side = (rate) => times(2, { "steady.crossSiteWirePerSecond": rate });
-  const { cells } = cardOf({ a: side(3000), b: side(1000) }).rows.find(({ label }) => label === "across sites a month");
+  const cells = labelled(cardOf({ a: side(3000), b: side(1000) }), "across sites a month");
   expect(cells.map(({ ratio }) => ratio)).toEqual(["3.0×", undefined]);
 });
 
 test("only a steady rate is projected to a month", () => {
   const side = (needs) => times(2, { "steady.crossSiteWirePerSecond": 1e6, "steady.needs": needs });
-  const { cells } = cardOf({ a: side(0), b: side(9e9) }).rows.find(({ label }) => label === "across sites a month");
+  const cells = labelled(cardOf({ a: side(0), b: side(9e9) }), "across sites a month");
   // 1 MB/s for 30 days.
   expect(cells.map(({ text }) => text)).toEqual(["2,592 GB", "–"]);
 });

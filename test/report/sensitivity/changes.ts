@@ -10,9 +10,9 @@ export interface ProgramChange {
   /** The metric that has to move, and which way. */
   readonly metric: string;
   readonly direction: "better" | "worse";
-  /** Where a reviewer has to find it: the first of this area begins with one of these. */
+  /** Where a reviewer has to find it: the first of this area begins with one of these, by default `metric`. */
   readonly area: Area;
-  readonly components: readonly string[];
+  readonly components?: readonly string[];
 }
 
 const versions = "gossip/releases/versions.js";
@@ -26,7 +26,6 @@ export const programChanges: readonly ProgramChange[] = [
     metric: "bytes.infos",
     direction: "worse",
     area: "bytes",
-    components: ["bytes.infos"],
   },
   {
     name: "address in the first request only",
@@ -36,7 +35,6 @@ export const programChanges: readonly ProgramChange[] = [
     metric: "bytes.identity",
     direction: "better",
     area: "bytes",
-    components: ["bytes.identity"],
   },
   {
     name: "no ratchet: senders forget what they sent",
@@ -46,7 +44,6 @@ export const programChanges: readonly ProgramChange[] = [
     metric: "bytes.infos",
     direction: "worse",
     area: "bytes",
-    components: ["bytes.infos"],
   },
   {
     name: "only those stamps that changed",
@@ -56,7 +53,6 @@ export const programChanges: readonly ProgramChange[] = [
     metric: "bytes.stamps",
     direction: "better",
     area: "bytes",
-    components: ["bytes.stamps"],
   },
   {
     name: "one byte more in each node id of an envelope",
@@ -66,7 +62,6 @@ export const programChanges: readonly ProgramChange[] = [
     metric: "bytes.envelope",
     direction: "worse",
     area: "bytes",
-    components: ["bytes.envelope"],
   },
   {
     name: "one byte more of framing around each message",
@@ -76,7 +71,6 @@ export const programChanges: readonly ProgramChange[] = [
     metric: "wire.framing",
     direction: "worse",
     area: "wire",
-    components: ["wire.framing"],
   },
   {
     name: "senders wait 10 ms for more to send along",

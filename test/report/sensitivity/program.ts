@@ -2,10 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import type { Recorded, recordOf } from "../../../src/report/run/record.ts";
-import type { buildReport } from "../../../src/report/run/report.ts";
-import type { simulateSeed } from "../../../src/runner/simulate.ts";
-import type { parseScenario } from "../../../src/scenario/parse.ts";
+import type { Recorded } from "../../../src/report/run/record.ts";
 import type { ProgramChange } from "./changes.ts";
 
 const repository = fileURLToPath(new URL("../../../", import.meta.url));
@@ -46,17 +43,15 @@ export type Program = (text: string, seeds: readonly number[]) => Recorded[];
 
 async function loadProgram(folder: string): Promise<Program> {
   const load = (file: string) => import(pathToFileURL(join(folder, file)).href);
-  const modules = {
-    ...((await load("scenario/parse.js")) as { parseScenario: typeof parseScenario }),
-    ...((await load("runner/simulate.js")) as { simulateSeed: typeof simulateSeed }),
-    ...((await load("report/run/report.js")) as { buildReport: typeof buildReport }),
-    ...((await load("report/run/record.js")) as { recordOf: typeof recordOf }),
-  };
+  const { parseScenario } = await load("scenario/parse.js");
+  const { simulateSeed } = await load("runner/simulate.js");
+  const { buildReport } = await load("report/run/report.js");
+  const { recordOf } = await load("report/run/record.js");
   return (text, seeds) => {
-    const scenario = modules.parseScenario({ file: "scenario.yaml", text, read: () => "" });
+    const scenario = parseScenario({ file: "scenario.yaml", text, read: () => "" });
     return seeds.map((seed) => {
-      const { run } = modules.simulateSeed({ scenario, seed, wire: "counted" }, () => {});
-      return modules.recordOf(modules.buildReport(scenario, [run]));
+      const { run } = simulateSeed({ scenario, seed, wire: "counted" }, () => {});
+      return recordOf(buildReport(scenario, [run]));
     });
   };
 }

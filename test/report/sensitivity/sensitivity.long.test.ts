@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { sumBy } from "../../../src/kernel/sum.ts";
 import { attribute } from "../../../src/report/compare/attribution.ts";
 import { type Change, type Comparison, compareRecords } from "../../../src/report/compare/comparison.ts";
 import type { Recorded } from "../../../src/report/run/record.ts";
@@ -20,19 +21,8 @@ const sampled = programChanges.filter((_, index) => isRelease || index % 6 === 0
 
 let workshop: Workshop;
 let original: Recorded[];
-/** What came of each change. */
-const results = new Map<string, Result>();
-
-interface Result {
-  /** For how many seeds a check ends with "changed". */
-  readonly caught: number;
-  /** For how many the component that was changed moved, and as it should. */
-  readonly moved: number;
-  /** For how many it is named first in its area. */
-  readonly named: number;
-  /** Of all seeds together. */
-  readonly whole: Comparison;
-}
+/** The comparison of all seeds together, by the name of the change. */
+const results = new Map<string, Comparison>();
 
 beforeAll(async () => {
   workshop = new Workshop();
@@ -53,29 +43,21 @@ describe(`with ${seeds.length} seeds each`, () => {
     const changed = (await workshop.program(change))(scenario, seeds);
     const single = original.map((before, index) => compareRecords(before, changed[index]!));
     const whole = compareRecords(together(original), together(changed));
-    const result: Result = {
-      caught: single.filter(({ verdict }) => verdict === "changed").length,
-      moved: single.filter(({ changes }) => changes.some((found) => isAsExpected(found, change))).length,
-      named: single.filter((comparison) => names(comparison, change)).length,
-      whole,
-    };
-    results.set(change.name, result);
-    expect(result.caught).toBe(seeds.length);
-    expect(result.named).toBe(seeds.length);
+    results.set(change.name, whole);
+    expect(single.filter(({ verdict }) => verdict === "changed")).toHaveLength(seeds.length);
+    expect(single.filter((comparison) => names(comparison, change))).toHaveLength(seeds.length);
+    const moved = single.filter(({ changes }) => changes.some((found) => isAsExpected(found, change)));
     // What is in a message or around it shows with every seed; how a network grows has its ups and downs.
-    if (change.area !== "overlay") expect(result.moved).toBe(seeds.length);
+    if (change.area !== "overlay") expect(moved).toHaveLength(seeds.length);
     const metric = whole.changes.find((found) => isAsExpected(found, change))!;
     expect(metric.interval![0] * metric.interval![1]).toBeGreaterThan(0);
   });
 
   it("one byte more per info is one byte more for each info that was sent, with every seed", () => {
-    const { changes } = results.get("one byte more in each info")!.whole;
+    const { changes } = results.get("one byte more in each info")!;
     const { pairs } = changes.find(({ metric }) => metric.name === "bytes.infos")!;
     const sent = original.map(({ runs: [run] }) =>
-      Object.entries(run!.metrics).reduce(
-        (sum, [name, count]) => sum + (name.startsWith("infos.sent.") ? count! : 0),
-        0,
-      ),
+      sumBy(Object.entries(run!.metrics), ([name, count]) => (name.startsWith("infos.sent.") ? count! : 0)),
     );
     expect(pairs.map(({ before, after }) => after! - before!)).toEqual(sent);
   });
@@ -86,7 +68,7 @@ function isAsExpected({ metric, direction }: Change, expected: ProgramChange): b
 }
 
 /** Is the changed component the first of its area? */
-function names(comparison: Comparison, { area, components }: ProgramChange): boolean {
+function names(comparison: Comparison, { area, metric, components = [metric] }: ProgramChange): boolean {
   const [first] = attribute(comparison).find((found) => found.area === area)?.parts ?? [];
   return components.some((component) => first?.metric.name.startsWith(component));
 }
