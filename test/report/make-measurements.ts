@@ -3,6 +3,7 @@ import { sum } from "../../src/kernel/sum.ts";
 import { millisecond, second } from "../../src/kernel/time.ts";
 import { noWireBytes } from "../../src/measure/bytes/bytes.ts";
 import type { Measurements } from "../../src/measure/measurements.ts";
+import { messageKinds } from "../../src/measure/recording/recording.ts";
 import { summarize } from "../../src/measure/stats/statistics.ts";
 import type { Run } from "../../src/report/run/report.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
@@ -23,11 +24,6 @@ interface MadeRun {
 export function runWith(measurements: Measurements, seed = 1, fingerprint = ""): Run {
   return { seed, fingerprint, course: { events: 0, marks: "" }, measurements };
 }
-
-const messageKinds = [
-  ...["request-first", "request-delta"],
-  ...["response-first", "response-delta", "response-ack", "response-forward"],
-];
 
 /** Measurements of a made-up run, with any part replaced. */
 export function makeMeasurements(overrides: Partial<Measurements> = {}, made: MadeRun = {}): Measurements {
