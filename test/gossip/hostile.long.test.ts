@@ -15,7 +15,11 @@ import {
   arbitraryKey,
   arbitraryRequest,
   arbitraryResponse,
+  decodeInfo,
+  delimited,
+  encodeInfo,
   fieldsOf,
+  fromHex,
   objectNames,
   plainInfo,
   plainRequest,
@@ -40,32 +44,25 @@ const decodeRequest = (bytes: Uint8Array) => codec.decodeRequest(bytes, "request
 const decodeResponse = (bytes: Uint8Array) => codec.decodeResponse(bytes, "response-first");
 
 /** Is read or refused as by protobufjs. What is read can be written again in the bytes it counts, and read again as it was. */
-function checkRequest(bytes: Uint8Array): void {
-  const request = orWireError(() => decodeRequest(bytes));
-  expect(request && plainRequest(request)).toEqual(orWireError(() => referenceRequest(bytes)));
-  if (request === null) return;
-  const again = codec.encodeRequest(request);
-  expect(again.length).toBe(request.length);
-  expect(plainRequest(decodeRequest(again))).toEqual(plainRequest(request));
+function checkOf<Value extends { readonly length: number }>(
+  decode: (bytes: Uint8Array) => Value,
+  encode: (value: Value) => Uint8Array,
+  plain: (value: Value) => object,
+  reference: (bytes: Uint8Array) => object,
+) {
+  return (bytes: Uint8Array): void => {
+    const decoded = orWireError(() => decode(bytes));
+    expect(decoded && plain(decoded)).toEqual(orWireError(() => reference(bytes)));
+    if (decoded === null) return;
+    const again = encode(decoded);
+    expect(again.length).toBe(decoded.length);
+    expect(plain(decode(again))).toEqual(plain(decoded));
+  };
 }
 
-function checkResponse(bytes: Uint8Array): void {
-  const response = orWireError(() => decodeResponse(bytes));
-  expect(response && plainResponse(response)).toEqual(orWireError(() => referenceResponse(bytes)));
-  if (response === null) return;
-  const again = codec.encodeResponse(response);
-  expect(again.length).toBe(response.length);
-  expect(plainResponse(decodeResponse(again))).toEqual(plainResponse(response));
-}
-
-function checkInfo(bytes: Uint8Array): void {
-  const decoded = orWireError(() => codec.decodeInfo("key", bytes));
-  expect(decoded && plainInfo(decoded)).toEqual(orWireError(() => referenceInfo(bytes)));
-  if (decoded === null) return;
-  const again = codec.encodeInfo(decoded);
-  expect(again.length).toBe(decoded.length);
-  expect(plainInfo(codec.decodeInfo("key", again))).toEqual(plainInfo(decoded));
-}
+const checkRequest = checkOf(decodeRequest, codec.encodeRequest.bind(codec), plainRequest, referenceRequest);
+const checkResponse = checkOf(decodeResponse, codec.encodeResponse.bind(codec), plainResponse, referenceResponse);
+const checkInfo = checkOf(decodeInfo.bind(null, codec, "key"), encodeInfo.bind(null, codec), plainInfo, referenceInfo);
 
 function checkDescriptor(bytes: Uint8Array): void {
   const decoded = orWireError(() => decodeNodeDescriptor(bytes));
@@ -121,7 +118,7 @@ function descriptorBytes(): Uint8Array {
 const samples: [string, Uint8Array, (bytes: Uint8Array) => void][] = [
   ["a Request", codec.encodeRequest(request), checkRequest],
   ["a Response", codec.encodeResponse(response), checkResponse],
-  ["an Info", codec.encodeInfo(delta[1]!), checkInfo],
+  ["an Info", encodeInfo(codec, delta[1]!), checkInfo],
   ["a node descriptor", descriptorBytes(), checkDescriptor],
 ];
 
@@ -215,15 +212,9 @@ describe("invalid messages", () => {
 });
 
 describe("unusual but valid messages", () => {
+  const empty = makeRequest({ kind: "request-first", nodeId: 0, identity: null, stamps: new StampList([]), delta: [] });
   /** `digits` is read as `fields` over the empty Request. */
   const reads = (digits: string, fields: Partial<Request>) => {
-    const empty = makeRequest({
-      kind: "request-first",
-      nodeId: 0,
-      identity: null,
-      stamps: new StampList([]),
-      delta: [],
-    });
     expect(plainRequest(decodeRequest(fromHex(digits)))).toEqual(plainRequest({ ...empty, ...fields }));
   };
 
@@ -239,7 +230,7 @@ describe("unusual but valid messages", () => {
   ])("an unknown field is skipped: %s", (_, digits) => {
     reads(`0803${digits}`, { nodeId: 3 });
     reads(`${digits}0803`, { nodeId: 3 });
-    expect(codec.decodeInfo("key", fromHex(`${digits}2803`)).nodeId).toBe(3);
+    expect(decodeInfo(codec, "key", fromHex(`${digits}2803`)).nodeId).toBe(3);
     expect(decodeNodeDescriptor(fromHex(`${digits}0803`)).nodeId).toBe(3);
   });
 
@@ -267,18 +258,8 @@ describe("unusual but valid messages", () => {
     reads("1a021005", { stamps: new StampList([[0, stampOf(5n)]]) });
     reads("1a020805", { stamps: new StampList([[5, unset]]) });
     reads("1a00", { stamps: new StampList([[0, unset]]) });
-    const nothing = Info.of(
-      {
-        key: "",
-        value: { bytes: new Uint8Array(), time: unset },
-        originStamp: unset,
-        ttlStamp: unset,
-        nodeId: 0,
-        hops: 0,
-        peerId: 0,
-      },
-      "v2",
-    );
+    const value = { bytes: new Uint8Array(), time: unset };
+    const nothing = info({ key: "", value, originStamp: unset, ttlStamp: unset, nodeId: 0 });
     reads("2200", { delta: [nothing] });
     reads("22030a0161", { delta: [named("a", nothing)] });
     reads("22021200", { delta: [nothing] });
@@ -293,28 +274,19 @@ describe("unusual but valid messages", () => {
   test("map entries can be in any order, and are sorted by key", () => {
     const ids = [70_000, 3, -1, 200, 1];
     const entries = ids.map((id) => delimited(3, join(varint(1, BigInt(id)), varint(2, 9n))));
-    expect(
-      decodeRequest(joined(entries))
-        .stamps.entries()
-        .map(([id]) => id),
-    ).toEqual([-1, 1, 3, 200, 70_000]);
+    const { stamps } = decodeRequest(joined(entries));
+    expect(stamps.entries().map(([id]) => id)).toEqual([-1, 1, 3, 200, 70_000]);
     const keys = ["b", "10", "\u{1f600}", "\u{ffff}", "9", "a"];
     const infos = keys.map((key) => delimited(4, delimited(1, Buffer.from(key))));
-    expect(decodeRequest(joined(infos)).delta.map(({ key }) => key)).toEqual([
-      "10",
-      "9",
-      "a",
-      "b",
-      "\u{ffff}",
-      "\u{1f600}",
-    ]);
+    const { delta } = decodeRequest(joined(infos));
+    expect(delta.map(({ key }) => key)).toEqual(["10", "9", "a", "b", "\u{ffff}", "\u{1f600}"]);
   });
 
   test("a number that is too large keeps its low 32 bits", () => {
     expect(decodeRequest(varint(1, 2n ** 32n + 5n)).nodeId).toBe(5);
     expect(decodeRequest(varint(1, 2n ** 31n)).nodeId).toBe(-(2 ** 31));
     expect(decodeRequest(varint(1, -1n)).nodeId).toBe(-1);
-    expect(codec.decodeInfo("a", varint(4, 2n ** 33n + 7n)).hops).toBe(7);
+    expect(decodeInfo(codec, "a", varint(4, 2n ** 33n + 7n)).hops).toBe(7);
   });
 
   test("a varint can be longer than necessary", () => reads("0883808080808080808000", { nodeId: 3 }));
@@ -478,18 +450,12 @@ describe("a well-formed message with false contents", () => {
   });
 });
 
-const fromHex = (digits: string) => Uint8Array.from(Buffer.from(digits, "hex"));
 const joined = (parts: readonly Uint8Array[]) => Uint8Array.from(Buffer.concat(parts));
 const join = (...parts: Uint8Array[]) => joined(parts);
 const varint = (number: number, value: bigint) =>
   new protobuf.Writer()
     .uint32(number << 3)
     .int64({ low: Number(BigInt.asIntN(32, value)), high: Number(BigInt.asIntN(32, value >> 32n)), unsigned: false })
-    .finish();
-const delimited = (number: number, bytes: Uint8Array) =>
-  new protobuf.Writer()
-    .uint32((number << 3) | 2)
-    .bytes(bytes)
     .finish();
 
 function named(key: string, { value, originStamp, ttlStamp, nodeId, hops, peerId }: Info): Info {

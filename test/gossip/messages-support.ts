@@ -5,6 +5,7 @@ import { StampList, type Stamps } from "../../src/gossip/wire/message-stamps.ts"
 import { makeRequest, makeResponse, type Request, type Response } from "../../src/gossip/wire/messages.ts";
 import { fromInt64 } from "../../src/gossip/wire/proto.ts";
 import { compareUtf8 } from "../../src/gossip/wire/varint.ts";
+import type { Codec } from "../../src/gossip/wire/wire.ts";
 import fc from "../property.ts";
 
 /** Everything that the wire format can say (A.1), and more often what real nodes say. */
@@ -68,10 +69,7 @@ const arbitraryDelta = (dialect: Dialect) =>
 
 const arbitraryStamps: fc.Arbitrary<Stamps> = fc
   .uniqueArray(fc.tuple(arbitraryNodeId, arbitraryStamp), { selector: ([nodeId]) => nodeId, maxLength: 30 })
-  .map((entries) => {
-    const ascending = entries.sort((a, b) => a[0] - b[0]);
-    return new StampList(ascending);
-  });
+  .map((entries) => new StampList(entries.sort((a, b) => a[0] - b[0])));
 
 const arbitraryAddress = fc.oneof(
   fc.constant(""),
@@ -133,6 +131,25 @@ export function fieldsOf(bytes: Uint8Array): { number: number; value: Uint8Array
     fields.push({ number: tag >>> 3, value });
   }
   return fields;
+}
+
+export const delimited = (number: number, bytes: Uint8Array) =>
+  new protobuf.Writer()
+    .uint32((number << 3) | 2)
+    .bytes(bytes)
+    .finish();
+
+/** The bytes of an info, cut out of a Response that carries it. */
+export function encodeInfo(codec: Codec, info: Info): Uint8Array {
+  const response = codec.encodeResponse(makeResponse({ kind: "response-delta", nodeId: 0, delta: [info] }));
+  const entry = fieldsOf(response).at(-1)!.value as Uint8Array;
+  return fieldsOf(entry)[1]!.value as Uint8Array;
+}
+
+/** Reads the bytes of an info as the only entry of a Response. */
+export function decodeInfo(codec: Codec, key: string, bytes: Uint8Array): Info {
+  const entry = Buffer.concat([delimited(1, Buffer.from(key)), delimited(2, bytes)]);
+  return codec.decodeResponse(delimited(5, entry), "response-delta").delta[0]!;
 }
 
 export const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString("hex");

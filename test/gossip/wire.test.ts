@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type Dialect, Info } from "../../src/gossip/info.ts";
+import type { Dialect, Info } from "../../src/gossip/info.ts";
 import { later, nanosecondsSince1970, never, type Stamp, unset } from "../../src/gossip/stamp.ts";
 import { encodeValue } from "../../src/gossip/wire/checksum.ts";
 import { StampList } from "../../src/gossip/wire/message-stamps.ts";
@@ -12,14 +12,18 @@ import {
   arbitraryNodeId,
   arbitraryRequest,
   arbitraryResponse,
+  decodeInfo,
+  encodeInfo,
   fieldsOf,
+  fromHex,
   hex,
   plainInfo,
   plainRequest,
   plainResponse,
 } from "./messages-support.ts";
+import { info } from "./support.ts";
 
-const clusterId = Uint8Array.from(Buffer.from("00112233445566778899aabbccddeeff", "hex"));
+const clusterId = fromHex("00112233445566778899aabbccddeeff");
 const address = "127.0.0.1:26257";
 const zero = new Uint8Array(16);
 
@@ -27,56 +31,33 @@ function stampsOf(stamps: Record<number, Stamp>) {
   return new StampList(Object.entries(stamps).map(([nodeId, stamp]) => [Number(nodeId), stamp]));
 }
 
+const firstRequest = (nodeId: number, identity: Request["identity"], stamps = stampsOf({})) =>
+  makeRequest({ kind: "request-first", nodeId, identity, stamps, delta: [] });
+
+/** An info at its origin, made at the epoch. */
+const published = (
+  key: string,
+  data: Uint8Array,
+  fields: { ttlStamp: Stamp; nodeId: number },
+  dialect: Dialect = "v2",
+) => info({ key, value: { bytes: encodeValue(key, data), time: 0 }, ...fields }, dialect);
+
 const sentinel = (dialect: Dialect) =>
-  Info.of(
-    {
-      key: "sentinel",
-      value: { bytes: encodeValue("sentinel", clusterId), time: 0 },
-      originStamp: 1,
-      ttlStamp: 4_500_000_000,
-      nodeId: 1,
-      hops: 0,
-      peerId: 0,
-    },
-    dialect,
-  );
+  published("sentinel", clusterId, { ttlStamp: 4_500_000_000, nodeId: 1 }, dialect);
 
 describe("A.3 golden vectors: bytes and computed length", () => {
   const requests: [string, number, Request, string][] = [
     [
       "G1",
       44,
-      makeRequest({
-        kind: "request-first",
-        nodeId: 1,
-        identity: { address, clusterId: zero },
-        stamps: stampsOf({}),
-        delta: [],
-      }),
+      firstRequest(1, { address, clusterId: zero }),
       "080112160a03746370120f3132372e302e302e313a32363235372a1000000000000000000000000000000000",
     ],
-    [
-      "G2",
-      24,
-      makeRequest({
-        kind: "request-first",
-        nodeId: 0,
-        identity: { address: "", clusterId: zero },
-        stamps: stampsOf({}),
-        delta: [],
-      }),
-      "12040a0012002a1000000000000000000000000000000000",
-    ],
+    ["G2", 24, firstRequest(0, { address: "", clusterId: zero }), "12040a0012002a1000000000000000000000000000000000"],
     [
       "G3",
       72,
-      makeRequest({
-        kind: "request-first",
-        nodeId: 1,
-        identity: { address, clusterId },
-        stamps: stampsOf({ 2: 2000, 1: 1 }),
-        delta: [],
-      }),
+      firstRequest(1, { address, clusterId }, stampsOf({ 2: 2000, 1: 1 })),
       "080112160a03746370120f3132372e302e302e313a32363235371a0c0801108180e4d2ccdce99d151a0c080210d08fe4d2ccdce99d152a1000112233445566778899aabbccddeeff",
     ],
   ];
@@ -84,9 +65,7 @@ describe("A.3 golden vectors: bytes and computed length", () => {
     const codec = new Codec("v2");
     expect(hex(codec.encodeRequest(request))).toBe(bytes);
     expect(request.length).toBe(length);
-    expect(plainRequest(codec.decodeRequest(Buffer.from(bytes, "hex"), "request-first"))).toEqual(
-      plainRequest(request),
-    );
+    expect(plainRequest(codec.decodeRequest(fromHex(bytes), "request-first"))).toEqual(plainRequest(request));
   });
 
   const responses: [string, number, Response, string][] = [
@@ -102,35 +81,11 @@ describe("A.3 golden vectors: bytes and computed length", () => {
     const codec = new Codec("v2");
     expect(hex(codec.encodeResponse(response))).toBe(bytes);
     expect(response.length).toBe(length);
-    expect(plainResponse(codec.decodeResponse(Buffer.from(bytes, "hex"), response.kind))).toEqual(
-      plainResponse(response),
-    );
+    expect(plainResponse(codec.decodeResponse(fromHex(bytes), response.kind))).toEqual(plainResponse(response));
   });
 
-  const clusterIdInfo = Info.of(
-    {
-      key: "cluster-id",
-      value: { bytes: encodeValue("cluster-id", clusterId), time: 0 },
-      originStamp: 1,
-      ttlStamp: never,
-      nodeId: 1,
-      hops: 0,
-      peerId: 0,
-    },
-    "v2",
-  );
-  const clients = Info.of(
-    {
-      key: "gossip-clients:2",
-      value: { bytes: encodeValue("gossip-clients:2", Buffer.from("3,1,4")), time: 0 },
-      originStamp: 1,
-      ttlStamp: 4_000_000_000,
-      nodeId: 2,
-      hops: 0,
-      peerId: 0,
-    },
-    "v2",
-  );
+  const clusterIdInfo = published("cluster-id", clusterId, { ttlStamp: never, nodeId: 1 });
+  const clients = published("gossip-clients:2", Buffer.from("3,1,4"), { ttlStamp: 4_000_000_000, nodeId: 2 });
   const sentinelBytes =
     "0a230a15982b63bc0300112233445566778899aabbccddeeff120a088080e4d2ccdce99d15108180e4d2ccdce99d1518809ac6b4dddce99d15";
   const infos: [string, number, Info, Dialect, string][] = [
@@ -160,22 +115,22 @@ describe("A.3 golden vectors: bytes and computed length", () => {
   ];
   test.each(infos)("%s", (_, length, info, dialect, bytes) => {
     const codec = new Codec(dialect);
-    expect(hex(codec.encodeInfo(info))).toBe(bytes);
+    expect(hex(encodeInfo(codec, info))).toBe(bytes);
     expect(info.length).toBe(length);
-    expect(plainInfo(codec.decodeInfo(info.key, Buffer.from(bytes, "hex")))).toEqual(plainInfo(info));
+    expect(plainInfo(decodeInfo(codec, info.key, fromHex(bytes)))).toEqual(plainInfo(info));
   });
 
   test("G19, a recorded message: is decoded, measured and encoded again", () => {
     const bytes =
       "0a1d0a0d18758d9903000000000000000f120c08b0858ac188f0a29314100010c1bd8ac188f0a2931418b0c5ecc6ebd8a393142001280a300a";
     const codec = new Codec("v1");
-    const info = codec.decodeInfo("127.0.0.1:36490", Buffer.from(bytes, "hex"));
+    const info = decodeInfo(codec, "127.0.0.1:36490", fromHex(bytes));
     expect([info.nodeId, info.hops, info.peerId, info.length]).toEqual([10, 1, 10, 57]);
     expect(nanosecondsSince1970(info.originStamp)).toBe(1_452_001_314_029_608_641n);
     expect(info.originStamp).toBeGreaterThan(info.value.time);
     expect(later(info.value.time, 3_600_000_000_000)).toBe(info.ttlStamp);
-    expect(hex(info.value.bytes)).toBe(hex(encodeValue("127.0.0.1:36490", Buffer.from("000000000000000f", "hex"))));
-    expect(hex(codec.encodeInfo(info))).toBe(bytes);
+    expect(hex(info.value.bytes)).toBe(hex(encodeValue("127.0.0.1:36490", fromHex("000000000000000f"))));
+    expect(hex(encodeInfo(codec, info))).toBe(bytes);
   });
 });
 
@@ -199,40 +154,26 @@ describe("A.4 size formulas", () => {
     [128, 1837],
     [400, 5917],
   ])("a Request of %i nodes without infos has %i bytes", (nodes, length) => {
-    const identity = { address, clusterId: zero };
-    const request = makeRequest({ kind: "request-first", nodeId: 1, identity, stamps: stamps(nodes), delta: [] });
-    expect(request.length).toBe(length);
+    expect(firstRequest(1, { address, clusterId: zero }, stamps(nodes)).length).toBe(length);
   });
 });
 
 describe.each(["v1", "v2"] as const)("any message of dialect %s", (dialect) => {
   const codec = new Codec(dialect);
 
-  test("a Request has the computed length, and survives a round trip", async () => {
+  test.each([
+    ["Request", arbitraryRequest, plainRequest],
+    ["Response", arbitraryResponse, plainResponse],
+  ] as const)("a %s has the computed length, and survives a round trip", async (type, arbitrary, plain) => {
     await fc.assert(
-      fc.property(arbitraryRequest(dialect), (request) => {
-        const encoded = codec.encodeRequest(request);
-        expect(encoded.length).toBe(request.length);
-        const { infos, stamps, identity, envelope } = request.lengths;
-        expect(infos + stamps + identity + envelope).toBe(request.length);
-        const decoded = codec.decodeRequest(encoded, request.kind);
-        expect(plainRequest(decoded)).toEqual(plainRequest(request));
-        expect([decoded.length, decoded.lengths]).toEqual([request.length, request.lengths]);
-      }),
-      { numRuns: cases(200) },
-    );
-  });
-
-  test("a Response too", async () => {
-    await fc.assert(
-      fc.property(arbitraryResponse(dialect), (response) => {
-        const encoded = codec.encodeResponse(response);
-        expect(encoded.length).toBe(response.length);
-        const { infos, stamps, identity, envelope } = response.lengths;
-        expect(infos + stamps + identity + envelope).toBe(response.length);
-        const decoded = codec.decodeResponse(encoded, response.kind);
-        expect(plainResponse(decoded)).toEqual(plainResponse(response));
-        expect([decoded.length, decoded.lengths]).toEqual([response.length, response.lengths]);
+      fc.property(arbitrary(dialect), (message) => {
+        const encoded = codec[`encode${type}`](message);
+        expect(encoded.length).toBe(message.length);
+        const { infos, stamps, identity, envelope } = message.lengths;
+        expect(infos + stamps + identity + envelope).toBe(message.length);
+        const decoded = codec[`decode${type}`](encoded, message.kind);
+        expect(plain(decoded)).toEqual(plain(message));
+        expect([decoded.length, decoded.lengths]).toEqual([message.length, message.lengths]);
       }),
       { numRuns: cases(200) },
     );
@@ -243,9 +184,9 @@ describe.each(["v1", "v2"] as const)("any message of dialect %s", (dialect) => {
       fc.property(arbitraryInfo(dialect), fc.array(arbitraryNodeId, { maxLength: 3 }), (origin, relays) => {
         const info = relays.reduce((relayed, peerId) => relayed.relayed(peerId), origin);
         expect(info.hops).toBe(Math.min(origin.hops + relays.length, 2 ** 32 - 1));
-        const encoded = codec.encodeInfo(info);
+        const encoded = encodeInfo(codec, info);
         expect(encoded.length).toBe(info.length);
-        expect(plainInfo(codec.decodeInfo(info.key, encoded))).toEqual(plainInfo(info));
+        expect(plainInfo(decodeInfo(codec, info.key, encoded))).toEqual(plainInfo(info));
       }),
       { numRuns: cases(200) },
     );
@@ -351,7 +292,7 @@ describe("fields that are missing", () => {
 });
 
 describe("what another encoder may write", () => {
-  const decoded = (digits: string) => new Codec("v2").decodeRequest(Buffer.from(digits, "hex"), "request-first");
+  const decoded = (digits: string) => new Codec("v2").decodeRequest(fromHex(digits), "request-first");
 
   test("entries of a map are sorted, and the last one of a key counts", () => {
     const stamp = (nodeId: string, nanoseconds: string) => `1a0408${nodeId}10${nanoseconds}`;

@@ -62,17 +62,6 @@ export class Decoder {
     return this.#record(kind, envelope, records);
   }
 
-  /** @throws WireError if the bytes are no Info */
-  info(key: string, bytes: Uint8Array): Info {
-    const info = emptyInfo(key);
-    try {
-      readInfo(new FieldReader(bytes), info);
-    } catch (cause) {
-      throw malformed("cockroach.gossip.Info", cause);
-    }
-    return Info.of(info, this.#dialect);
-  }
-
   #readRequest(reader: FieldReader, keys: KeyTable): Envelope {
     let nodeId = 0;
     let address: string | null = null;
@@ -124,7 +113,7 @@ export class Decoder {
   /** An entry of the delta. */
   #readEntry(reader: FieldReader, keys: KeyTable): void {
     const outer = reader.enter();
-    const fields = emptyInfo("");
+    const fields = emptyInfo();
     while (reader.hasMore) {
       const tag = reader.tag();
       if (tag === lengthTag(1)) fields.key = reader.stringVerify();
@@ -202,9 +191,9 @@ class SortedEntries<Name, Value> {
 const noBytes: Uint8Array = new Uint8Array(0);
 
 /** A missing field counts as 0. */
-function emptyInfo(key: string) {
+function emptyInfo() {
   const value = { bytes: noBytes, time: unset as Stamp };
-  return { key, value, originStamp: unset as Stamp, ttlStamp: unset as Stamp, hops: 0, nodeId: 0, peerId: 0 };
+  return { key: "", value, originStamp: unset as Stamp, ttlStamp: unset as Stamp, hops: 0, nodeId: 0, peerId: 0 };
 }
 
 type InfoDraft = ReturnType<typeof emptyInfo>;

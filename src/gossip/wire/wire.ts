@@ -98,17 +98,6 @@ export class Codec {
     return this.#decodeCopy(bytes, kind) as Response;
   }
 
-  encodeInfo(info: Info): Uint8Array {
-    const writer = new FieldWriter(new Uint8Array(info.length));
-    this.#writeInfo(writer, info);
-    return writer.finish();
-  }
-
-  /** @throws WireError if the bytes are no Info */
-  decodeInfo(key: string, bytes: Uint8Array): Info {
-    return this.#decoder.info(key, bytes);
-  }
-
   #decodeCopy(bytes: Uint8Array, kind: RequestKind | ResponseKind): GossipMessage {
     this.#scratch ??= new Records({ keys: this.#keys });
     const record = this.decodeInto(this.#scratch, bytes, kind);
@@ -119,21 +108,17 @@ export class Codec {
 
   #writeDelta(writer: FieldWriter, field: number, delta: readonly Info[]): void {
     for (const info of delta) {
-      const { length } = info;
-      const { key } = info.record;
+      const { record, hops, peerId, length } = info;
+      const { key } = record;
       writer.message(field, fieldLength(key.length) + fieldLength(length));
       writer.text(1, key.text, key.length);
       writer.message(2, length);
-      this.#writeInfo(writer, info);
+      record.encoded ??= this.#encodeRecord(record);
+      writer.copy(record.encoded);
+      writer.integer(4, hops);
+      writer.integer(5, record.nodeId);
+      writer.integer(6, peerId);
     }
-  }
-
-  #writeInfo(writer: FieldWriter, { record, hops, peerId }: Info): void {
-    record.encoded ??= this.#encodeRecord(record);
-    writer.copy(record.encoded);
-    writer.integer(4, hops);
-    writer.integer(5, record.nodeId);
-    writer.integer(6, peerId);
   }
 
   /** The fields before `hops`. The v1 dialect always writes the bytes of a value, and both fields of its timestamp. */
