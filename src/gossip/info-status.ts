@@ -23,8 +23,7 @@ export function infoStatus(
   const infos = gossip.store.held().sort((a, b) => (a.key < b.key ? -1 : 1));
   const infoJson = (info: Info) => {
     const { record, hops, nodeId, peerId } = info;
-    if (!shown.has(record)) shown.set(record, recordJson(record, rawBytesOf(info)));
-    return { ...shown.get(record), hops, nodeId, peerId };
+    return { ...shown.getOrInsertComputed(record, () => recordJson(record, rawBytesOf(info))), hops, nodeId, peerId };
   };
   return {
     infos: Object.fromEntries(infos.map((info) => [info.key, infoJson(info)])),

@@ -7,22 +7,6 @@ export interface ConnectionStatus {
   readonly age: number;
 }
 
-export interface ClientConnectionStatus extends ConnectionStatus {
-  readonly metrics: Metrics;
-}
-
-export interface ClientStatus {
-  readonly connections: readonly ClientConnectionStatus[];
-  readonly maxConnections: number;
-}
-
-export interface ServerStatus {
-  readonly connections: readonly ConnectionStatus[];
-  readonly maxConnections: number;
-  /** Counters that include this node's clients, as in CockroachDB's log (B.13). */
-  readonly metrics: Metrics;
-}
-
 /** What a node knows of the whole network, from the `gossip-clients:` infos. */
 export interface Connectivity {
   /** Who published the sentinel; 0 when there is none. */
@@ -32,7 +16,15 @@ export interface Connectivity {
 }
 
 export interface GossipStatus {
-  readonly client: ClientStatus;
-  readonly server: ServerStatus;
+  readonly client: {
+    readonly connections: readonly (ConnectionStatus & { readonly metrics: Metrics })[];
+    readonly maxConnections: number;
+  };
+  readonly server: {
+    readonly connections: readonly ConnectionStatus[];
+    readonly maxConnections: number;
+    /** Counters that include this node's clients, as in CockroachDB's log (B.13). */
+    readonly metrics: Metrics;
+  };
   readonly connectivity: Connectivity;
 }

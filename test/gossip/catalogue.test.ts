@@ -16,7 +16,7 @@ describe("a node that knows others", () => {
     node.describe(2, addressOf(3));
     expect(addresses(node, [1, 2])).toEqual([addressOf(1), addressOf(3)]);
     if (addressReuse === "keep") expect(node.gossip.addressOf(3)).toBe(addressOf(3));
-    else expect(() => node.gossip.nodeDescriptor(3)).toThrow("removed from the cluster");
+    else expect([node.gossip.addressOf(3), node.gossip.getInfo("node:3")]).toEqual([null, nothing]);
   });
 
   test("D.2 26: reading its status at any moment, even while an info is added, changes nothing", () => {
@@ -56,13 +56,8 @@ describe("adding an info, step by step", () => {
     const { store } = makeStore();
     const heard: string[] = [];
     store.register(/a/, (_, bytes) => heard.push(Buffer.from(bytes.subarray(5)).toString()));
-    for (const [text, time] of [
-      ["x", 1],
-      ["x", 2],
-      ["y", 3],
-      ["x", 4],
-    ] as const)
-      store.combineList([info({ key: "a", nodeId: 2, value: madeAt("a", text, time) })], 2);
+    for (const [index, text] of ["x", "x", "y", "x"].entries())
+      store.combineList([info({ key: "a", nodeId: 2, value: madeAt("a", text, index + 1) })], 2);
     expect(heard).toEqual(["x", "y", "x"]);
   });
 

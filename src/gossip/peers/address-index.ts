@@ -13,11 +13,6 @@ export class AddressIndex {
   }
 
   of(address: string): number {
-    let index = this.#indices.get(address);
-    if (index === undefined) {
-      index = this.#indices.size;
-      this.#indices.set(address, index);
-    }
-    return index;
+    return this.#indices.getOrInsert(address, this.#indices.size);
   }
 }

@@ -9,10 +9,10 @@ const maxBackOff = 1_000_000_000;
  * Rules: L1.
  */
 export class Breakers {
-  #tripped: Map<string, Breaker> | null = null;
+  #tripped: Map<string, { readonly retryAt: number; readonly backOff: number }> | null = null;
 
   isReady(address: string, now: number): boolean {
-    return this.#tripped?.get(address)?.isReady(now) ?? true;
+    return now >= (this.#tripped?.get(address)?.retryAt ?? now);
   }
 
   clear(): void {
@@ -23,32 +23,14 @@ export class Breakers {
     this.#tripped?.delete(address);
   }
 
-  /** `uniform` in [0, 1). */
+  /**
+   * A breaker trips after one failure and allows the next dial after 0.5 s, growing by half up to 1 s, each ±50 %.
+   * `uniform` in [0, 1).
+   */
   failed(address: string, now: number, uniform: number): void {
     this.#tripped ??= new Map();
-    let breaker = this.#tripped.get(address);
-    if (breaker === undefined) {
-      breaker = new Breaker();
-      this.#tripped.set(address, breaker);
-    }
-    breaker.failed(now, uniform);
-  }
-}
-
-/**
- * Guards the dials to one address: it trips after one failure and allows the next dial after 0.5 s, growing by half up
- * to 1 s, each ±50 %.
- */
-class Breaker {
-  #backOff = firstBackOff;
-  #retryAt = Number.NEGATIVE_INFINITY;
-
-  isReady(now: number): boolean {
-    return now >= this.#retryAt;
-  }
-
-  failed(now: number, uniform: number): void {
-    this.#retryAt = now + Math.round(this.#backOff * (0.5 + uniform));
-    this.#backOff = Math.min(this.#backOff * backOffFactor, maxBackOff);
+    const backOff = this.#tripped.get(address)?.backOff ?? firstBackOff;
+    const retryAt = now + Math.round(backOff * (0.5 + uniform));
+    this.#tripped.set(address, { retryAt, backOff: Math.min(backOff * backOffFactor, maxBackOff) });
   }
 }

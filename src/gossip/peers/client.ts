@@ -86,10 +86,6 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     return this.address;
   }
 
-  hangUp(reason: string): void {
-    this.close(reason);
-  }
-
   keepOnly(nodeIds: ReadonlySet<number>): void {
     if (!this.#ended) this.#link.keepOnly(nodeIds);
   }
@@ -152,9 +148,9 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     }
     this.#node.responded();
     // One of two mutual connections survives: the one from the lower id to the higher.
-    if (this.peerId === this.#node.nodeId) this.close(routineReasons.loopback);
+    if (this.peerId === this.#node.nodeId) this.hangUp(routineReasons.loopback);
     else if (this.#node.nodeId > this.peerId && this.#node.isIncoming(this.peerId))
-      this.close(routineReasons.redundant);
+      this.hangUp(routineReasons.redundant);
     else if (this.#unregister === null && this.#maySend(hasInfos)) this.#sender?.signal();
   }
 
@@ -168,7 +164,7 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     const reason = this.#noteForward(alternate);
     // A library node keeps its batch for the peer that will accept it, and watch it.
     if (this.#awaitsBatch && this.#node.extension === null) this.#refusal = reason;
-    else this.close(reason);
+    else this.hangUp(reason);
   }
 
   /** Keeps the address if it is worth a dial. Returns the reason to hang up with. */
@@ -198,13 +194,13 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     if (this.#stream === null) this.#end("breaker open");
     else if (this.#unregister === null && this.#refusal === null) this.#startSending();
     else this.#sendDelta();
-    if (this.#refusal !== null) this.close(this.#refusal);
+    if (this.#refusal !== null) this.hangUp(this.#refusal);
     if (!this.#isSignalledAgain) return;
     this.#isSignalledAgain = false;
     this.#sender?.signal();
   }
 
-  close(reason: string): void {
+  hangUp(reason: string): void {
     this.#stream?.close();
     this.#end(reason);
   }

@@ -72,7 +72,7 @@ export class LinkReview implements LinkList, Loops {
       const { link } = client;
       if (link === null || !this.facts.includes(link) || policy.keeps?.(link) !== false) continue;
       observer?.connection({ type: "culled", peerId: link.peerId });
-      client.close("culled");
+      client.hangUp("culled");
     }
   }
 }

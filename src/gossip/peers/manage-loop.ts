@@ -169,7 +169,7 @@ export class ManageLoop implements Loops {
     if (client === undefined) return;
     observer?.connection({ type: "culled", peerId: client.peerId });
     this.#awaitsDisconnect = true;
-    client.close("culled");
+    client.hangUp("culled");
   }
 }
 

@@ -1,5 +1,4 @@
 import type { Observer } from "../environment.ts";
-import type { GossipOptions } from "../releases/options.ts";
 import type { LinkNode } from "../store/policy-link.ts";
 
 /**
@@ -9,7 +8,6 @@ import type { LinkNode } from "../store/policy-link.ts";
  */
 export interface NodeView extends LinkNode {
   readonly nodeId: number;
-  readonly options: GossipOptions;
   readonly observer: Observer | null;
   clusterId(): Uint8Array;
   signalTighten(): void;

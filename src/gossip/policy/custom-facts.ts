@@ -56,9 +56,7 @@ export class CustomFacts {
 
   /** Always the same view of a link, so that it can be a key. */
   link(link: LinkFacts): LinkFacts {
-    const view = this.#links.get(link) ?? new Proxy(link, readOnly);
-    this.#links.set(link, view);
-    return view;
+    return this.#links.getOrInsertComputed(link, () => new Proxy(link, readOnly));
   }
 }
 

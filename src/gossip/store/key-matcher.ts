@@ -42,9 +42,8 @@ export class KeyMatchers {
 
   #classify(key: Key): void {
     const matching = [...this.#matchers.values()].flatMap((matches, place) => (matches(key) ? [place] : [])).join();
-    key.matchClass = this.#classes.get(matching) ?? this.#classes.size;
+    key.matchClass = this.#classes.getOrInsert(matching, this.#classes.size);
     key.matchedWith = this.#matchers;
-    this.#classes.set(matching, key.matchClass);
   }
 }
 

@@ -30,7 +30,8 @@ export class ChangeLog {
    */
   reaches(position: number, rows: number): boolean {
     if (position >= this.#start) return true;
-    if (position !== beforeAll && this.#ring.length < Math.min(rows, this.end - position)) this.#grow();
+    if (position !== beforeAll && this.#ring.length < Math.min(rows, this.end - position))
+      this.#ring = this.#ring.concat(this.#ring);
     return false;
   }
 
@@ -41,9 +42,5 @@ export class ChangeLog {
 
   at(position: number): number {
     return this.#ring[position & (this.#ring.length - 1)]!;
-  }
-
-  #grow(): void {
-    this.#ring = this.#ring.concat(this.#ring);
   }
 }

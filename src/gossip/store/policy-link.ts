@@ -183,11 +183,10 @@ export class PolicyLink implements Loops {
   /** Null for those of the release. */
   #stampsFor(delta: Delta): StampEntries | null {
     const { views, records } = this.#node;
-    const { infos, stampMaps } = records;
+    const { stampMaps } = records;
     if (!this.#hasSent) return [[announcingId, this.#announcement()], ...views.untold(this.#view)];
     if (!this.facts.isShared || this.#pacing === null) return null;
-    for (let row = 0; row < delta.length; row++)
-      stampMaps.ratchet(this.#implied, infos.originOf(delta.infoAt(row)), infos.originStampOf(delta.infoAt(row)));
+    views.countAsKnown(this.#implied, delta);
     const choice = this.#pacing.policy.stamps?.() ?? "changed";
     if (choice === "none") return [];
     const untold = views.untold(this.#view);

@@ -154,16 +154,19 @@ function madeUpCapacity(changes: number): StoreCapacity {
  * @throws WireError if the bytes are not a protobuf message
  */
 export function decodeNodeDescriptor(bytes: Uint8Array): NodeDescriptor {
-  const message = decodeMessage<FullMessage<null>>("cockroach.roachpb.NodeDescriptor", bytes);
+  const message = decodeMessage<NodeMessage>("cockroach.roachpb.NodeDescriptor", bytes);
   return {
     nodeId: message.node_id,
     address: message.address?.address_field ?? "",
     attrs: message.attrs?.attrs ?? [],
-    locality: (message.locality?.tiers ?? []).map(tierFromMessage),
+    locality: (message.locality?.tiers ?? []).map(plainTier),
     serverVersion: versionFromMessage(message.ServerVersion),
     buildTag: message.build_tag,
     startedAt: fromInt64(message.started_at),
-    localityAddresses: message.locality_address.map(localityAddressFromMessage),
+    localityAddresses: message.locality_address.map(({ address, locality_tier }) => ({
+      address: address?.address_field ?? "",
+      tier: plainTier(locality_tier),
+    })),
   };
 }
 
@@ -181,44 +184,40 @@ export interface VersionMessage {
   readonly unstable: number;
 }
 
-interface LocalityAddressMessage<Missing = never> {
-  readonly address: AddressMessage | Missing;
-  readonly locality_tier: Tier | Missing;
-}
-
-interface BaseMessage<Missing = never> {
+/** As decoded: a nested message that is not there is null. */
+interface NodeMessage {
   readonly node_id: number;
-  readonly address: AddressMessage | Missing;
-  readonly attrs: { readonly attrs: readonly string[] } | Missing;
-  readonly locality: { readonly tiers: readonly Tier[] } | Missing;
-  readonly ServerVersion: VersionMessage | Missing;
-}
-
-interface FullMessage<Missing = never> extends BaseMessage<Missing> {
+  readonly address: AddressMessage | null;
+  readonly attrs: { readonly attrs: readonly string[] } | null;
+  readonly locality: { readonly tiers: readonly Tier[] } | null;
+  readonly ServerVersion: VersionMessage | null;
   readonly build_tag: string;
   readonly started_at: Int64;
-  readonly locality_address: readonly LocalityAddressMessage<Missing>[];
+  readonly locality_address: readonly {
+    readonly address: AddressMessage | null;
+    readonly locality_tier: Tier | null;
+  }[];
 }
 
-function baseMessage(descriptor: NodeDescriptor): BaseMessage {
+function baseMessage(descriptor: NodeDescriptor): Omit<NodeMessage, "build_tag" | "started_at" | "locality_address"> {
   const { major, minor, patch, unstable } = descriptor.serverVersion;
   return {
     node_id: descriptor.nodeId,
     address: addressMessage(descriptor.address),
     attrs: { attrs: descriptor.attrs },
-    locality: { tiers: descriptor.locality.map(tierMessage) },
+    locality: { tiers: descriptor.locality.map(plainTier) },
     ServerVersion: { major_val: major, minor_val: minor, patch, unstable },
   };
 }
 
-function fullMessage(descriptor: NodeDescriptor): FullMessage {
+function fullMessage(descriptor: NodeDescriptor): NodeMessage {
   return {
     ...baseMessage(descriptor),
     build_tag: descriptor.buildTag,
     started_at: toInt64(descriptor.startedAt),
     locality_address: descriptor.localityAddresses.map(({ address, tier }) => ({
       address: addressMessage(address),
-      locality_tier: tierMessage(tier),
+      locality_tier: plainTier(tier),
     })),
   };
 }
@@ -228,12 +227,8 @@ function addressMessage(address: string): AddressMessage {
 }
 
 /** A tier with fields of its own: protobufjs does not write an inherited one. */
-function tierMessage({ key, value }: Tier): Tier {
-  return { key, value };
-}
-
-function tierFromMessage(message: Tier | null): Tier {
-  return { key: message?.key ?? "", value: message?.value ?? "" };
+function plainTier(tier: Tier | null): Tier {
+  return { key: tier?.key ?? "", value: tier?.value ?? "" };
 }
 
 export function versionFromMessage(message: VersionMessage | null): ServerVersion {
@@ -243,10 +238,6 @@ export function versionFromMessage(message: VersionMessage | null): ServerVersio
     patch: message?.patch ?? 0,
     unstable: message?.unstable ?? 0,
   };
-}
-
-function localityAddressFromMessage(message: LocalityAddressMessage<null>): LocalityAddress {
-  return { address: message.address?.address_field ?? "", tier: tierFromMessage(message.locality_tier) };
 }
 
 /** Made-up text of the kind that modern descriptors have: paths, a device, mount options, host names and tiers. */

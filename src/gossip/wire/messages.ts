@@ -1,4 +1,4 @@
-import { type Info, type InfoRecord, noInfos } from "../info.ts";
+import type { Info, InfoRecord } from "../info.ts";
 import { noStamps, type Stamps } from "./message-stamps.ts";
 import { fieldLength, utf8Length, varintLength } from "./varint.ts";
 
@@ -71,7 +71,7 @@ export function makeRequest(parts: Omit<MessageContent<RequestKind>, "alternate"
 export function makeResponse(
   parts: Pick<Response, "kind" | "nodeId"> & Partial<Omit<MessageContent, "identity">>,
 ): Response {
-  const { kind, nodeId, alternate = null, stamps = noStamps, delta = noInfos } = parts;
+  const { kind, nodeId, alternate = null, stamps = noStamps, delta = [] } = parts;
   return new PlainMessage({ kind, nodeId, identity: null, alternate, stamps, delta });
 }
 

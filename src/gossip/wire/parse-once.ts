@@ -15,12 +15,5 @@ export function parseOnce<T>(parse: (data: Uint8Array) => T | null): (rawBytes: 
       return null;
     }
   };
-  return (rawBytes) => {
-    let result = parsed.get(rawBytes);
-    if (result === undefined) {
-      result = parseNow(rawBytes);
-      parsed.set(rawBytes, result);
-    }
-    return result;
-  };
+  return (rawBytes) => parsed.getOrInsertComputed(rawBytes, parseNow);
 }

@@ -76,7 +76,7 @@ export class RegionalOverlay {
     const branches = new Map<number, KnownNode[]>();
     for (const [rank, member] of this.#home.entries()) {
       const head = this.#branchOf(rank);
-      if (rank > this.rank && head !== own) addTo(branches, head, member);
+      if (rank > this.rank && head !== own) branches.getOrInsert(head, []).push(member);
     }
     this.#branches = [...branches.values()];
     return this.#branches;
@@ -98,15 +98,8 @@ export class RegionalOverlay {
 export function regionsOf<Member extends Pick<KnownNode, "locality">>(
   members: readonly Member[],
 ): (readonly Member[])[] {
-  const regions = new Map<string, Member[]>();
-  for (const member of members) addTo(regions, regionOf(member.locality), member);
+  const regions = Map.groupBy(members, ({ locality }) => regionOf(locality));
   return regions.size > maxRegions ? [members] : [...regions.values()];
-}
-
-function addTo<Key, Member>(groups: Map<Key, Member[]>, key: Key, member: Member): void {
-  const group = groups.get(key);
-  if (group === undefined) groups.set(key, [member]);
-  else group.push(member);
 }
 
 /** The tiers down to `region`, or else the first one. Nodes without a locality are one region. */

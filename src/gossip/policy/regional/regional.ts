@@ -98,8 +98,7 @@ class RegionalPolicy implements Policy, Place {
     // A stand-in outlasts the return of the better peer, which may not have its own links yet.
     if (this.choice.wanted.has(link.peerId)) this.#spareSince.set(link, now + 2 * this.settings.linkTimeout);
     if (!this.#isSpareToMember(link)) return true;
-    const since = this.#spareSince.get(link) ?? now;
-    this.#spareSince.set(link, since);
+    const since = this.#spareSince.getOrInsert(link, now);
     const timeouts = (from: number) => (now - from) / this.settings.linkTimeout;
     // It has not brought the sentinel back, so another one gets its turn.
     if (this.#stalledAt === now) return timeouts(since) < 5;
