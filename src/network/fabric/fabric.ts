@@ -140,17 +140,8 @@ export class Fabric {
 
   stream(purpose: string, from: AttachedHost, to: AttachedHost): Random {
     const pair = from.id * maxHosts + to.id;
-    let streams = this.#streams.get(purpose);
-    if (streams === undefined) {
-      streams = new Map();
-      this.#streams.set(purpose, streams);
-    }
-    let stream = streams.get(pair);
-    if (stream === undefined) {
-      stream = this.#random.fork(`${purpose} ${from.id}->${to.id}`);
-      streams.set(pair, stream);
-    }
-    return stream;
+    const streams = this.#streams.getOrInsertComputed(purpose, () => new Map());
+    return streams.getOrInsertComputed(pair, () => this.#random.fork(`${purpose} ${from.id}->${to.id}`));
   }
 
   get hasJitter(): boolean {

@@ -20,7 +20,7 @@ export class Routes {
   constructor(options: { siteCount: number; latency: readonly Duration[]; links: readonly RoutedLink[] }) {
     this.#siteCount = options.siteCount;
     this.#links = options.links;
-    this.#first = firstLinks(options);
+    this.#first = firstLinks(options.siteCount, options.latency, options.links);
   }
 
   /**
@@ -38,12 +38,7 @@ export class Routes {
   }
 }
 
-function firstLinks(options: {
-  siteCount: number;
-  latency: readonly Duration[];
-  links: readonly RoutedLink[];
-}): Int32Array {
-  const { siteCount, latency, links } = options;
+function firstLinks(siteCount: number, latency: readonly Duration[], links: readonly RoutedLink[]): Int32Array {
   const first = new Int32Array(siteCount * siteCount).fill(-1);
   const between = (from: number, to: number) => (from === to ? 0 : assertDefined(latency[from * siteCount + to]));
   for (const [index, link] of links.entries()) {

@@ -68,7 +68,7 @@ const preface = 24 + frameHeader;
 /** HEADERS frame of a gRPC call: method, path, content type, user agent, mostly from HPACK's static table. */
 const streamHeaders = frameHeader + 100;
 
-const nothing: PacketCost = { content: 0, tls: 0, headers: 0 };
+export const noCost: PacketCost = { content: 0, tls: 0, headers: 0 };
 
 /** How many segments these wire bytes are. A packet without counted bytes is one, too. */
 export function segmentsOf(bytes: number): number {
@@ -88,7 +88,7 @@ export function overheadOf(counted: Counted, ping: "call" | "frame" = "call"): O
     tls: tls(content),
     headers: headers(content + tls(content)),
   });
-  const bare = (bytes: number): PacketCost => (headersOf > 0 ? { content: bytes, tls: 0, headers: 0 } : nothing);
+  const bare = (bytes: number): PacketCost => (headersOf > 0 ? { content: bytes, tls: 0, headers: 0 } : noCost);
   // These sizes include the records of the TLS handshake.
   const plain = (content: number): PacketCost => ({ content, tls: 0, headers: headers(content) });
   const roundTrips = [
@@ -103,11 +103,11 @@ export function overheadOf(counted: Counted, ping: "call" | "frame" = "call"): O
     tls,
     headers,
     openStream: handshakes ? streamHeaders : 0,
-    endStream: handshakes ? packet(frameHeader + 4) : nothing,
-    reset: handshakes ? bare(segmentHeaders) : nothing,
+    endStream: handshakes ? packet(frameHeader + 4) : noCost,
+    reset: handshakes ? bare(segmentHeaders) : noCost,
     acknowledgement: acknowledgements ? headersOf : 0,
-    handshake: handshakes ? roundTrips : roundTrips.map(() => ({ there: nothing, back: nothing })),
-    heartbeat: heartbeats ? packet(ping === "call" ? heartbeatContent : pingFrame) : nothing,
+    handshake: handshakes ? roundTrips : roundTrips.map(() => ({ there: noCost, back: noCost })),
+    heartbeat: heartbeats ? packet(ping === "call" ? heartbeatContent : pingFrame) : noCost,
   };
 }
 
@@ -121,14 +121,14 @@ export const bareTcp: Overhead = {
   reset: { content: segmentHeaders, tls: 0, headers: 0 },
   acknowledgement: segmentHeaders,
   handshake: [{ there: { content: syn, tls: 0, headers: 0 }, back: { content: syn, tls: 0, headers: 0 } }],
-  heartbeat: nothing,
+  heartbeat: noCost,
 };
 
 /** TCP without gRPC or TLS on top of it; `kind` only says whether anything is counted. */
 export function plainOverheadOf(counted: Counted): Overhead {
   if (counted.kind === "none") return none;
   const { headers = true, acknowledgements = true, handshakes = true } = counted;
-  const uncounted = { endStream: nothing, reset: nothing, handshake: [{ there: nothing, back: nothing }] };
+  const uncounted = { endStream: noCost, reset: noCost, handshake: [{ there: noCost, back: noCost }] };
   return {
     ...bareTcp,
     ...(headers && handshakes ? {} : uncounted),
@@ -142,9 +142,9 @@ const none: Overhead = {
   tls: () => 0,
   headers: () => 0,
   openStream: 0,
-  endStream: nothing,
-  reset: nothing,
+  endStream: noCost,
+  reset: noCost,
   acknowledgement: 0,
   handshake: [],
-  heartbeat: nothing,
+  heartbeat: noCost,
 };
