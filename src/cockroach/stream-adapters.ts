@@ -15,8 +15,7 @@ import type { Duration } from "../kernel/time.ts";
 import type { Endpoint } from "../network/endpoint.ts";
 import { MessagePacket } from "../network/tcp/packet.ts";
 import type { StreamEnd, StreamHandler } from "../network/tcp/stream.ts";
-import type { Job } from "../simulation/job.ts";
-import { CallbackJob } from "../simulation/job.ts";
+import { CallbackJob, type Job } from "../simulation/job.ts";
 import type { Trace } from "../simulation/trace.ts";
 import type { ActivityHost, SimulatedSink } from "./activity-job.ts";
 
@@ -145,7 +144,6 @@ abstract class StreamAdapter implements StreamHandler, SimulatedSink {
   abstract opened(): void;
   abstract closed(reason: string | null): void;
   protected abstract encode(codec: Codec, message: Message): Uint8Array;
-  protected abstract arrived(job: MessageJob): void;
   protected abstract deliver(message: Message): void;
 
   send(message: Message): void {
@@ -216,7 +214,7 @@ abstract class StreamAdapter implements StreamHandler, SimulatedSink {
   }
 
   /** Has the processor work on a message that has arrived. */
-  protected takeIn(job: MessageJob): void {
+  protected arrived(job: MessageJob): void {
     const { trace, scheduler } = this.host;
     if (trace.followsMessages) trace.messageReached(scheduler.now, job.message as Message, "read");
     job.moveTo(this);
@@ -233,7 +231,7 @@ abstract class StreamAdapter implements StreamHandler, SimulatedSink {
     records.messages.release(record);
   }
 
-  protected hangUp(reason: string | null): void {
+  close(reason: string | null = null): void {
     const close = () => {
       this.stream?.close(reason);
       this.discardWaiting();
@@ -264,16 +262,8 @@ export class ClientStreamAdapter extends StreamAdapter implements ClientStream {
     return codec.encodeRequest(message as Request);
   }
 
-  close(): void {
-    this.hangUp(null);
-  }
-
   override opened(): void {
     this.host.setUp(() => this.#core.opened());
-  }
-
-  protected override arrived(response: MessageJob): void {
-    this.takeIn(response);
   }
 
   override closed(reason: string | null): void {
@@ -304,10 +294,6 @@ export class ServerStreamAdapter extends StreamAdapter implements ServerStream {
     return codec.encodeResponse(message as Response);
   }
 
-  close(reason: string | null): void {
-    this.hangUp(reason);
-  }
-
   override opened(): void {}
 
   override closed(reason: string | null): void {
@@ -332,7 +318,7 @@ export class ServerStreamAdapter extends StreamAdapter implements ServerStream {
    */
   protected override arrived(request: MessageJob): void {
     if (!this.isBlocked) {
-      this.takeIn(request);
+      super.arrived(request);
       return;
     }
     this.#inbox ??= [];

@@ -18,6 +18,7 @@ export function invariantsProbe(scenario: Scenario): {
   broken(): BrokenInvariant | null;
 } {
   const { invariants } = scenario;
+  if (invariants === null) return { probes: [], broken: () => null };
   let broken: BrokenInvariant | null = null;
   /** Calls a handler of a probe while nothing is broken. */
   const call = (handle: (time: Time, ...rest: unknown[]) => void, time: Time, rest: unknown[]): void => {
@@ -36,19 +37,14 @@ export function invariantsProbe(scenario: Scenario): {
         (time: Time, ...rest: unknown[]) => call(handle as Parameters<typeof call>[0], time, rest),
       ]),
     );
-  if (invariants === null) return { probes: [], broken: () => null };
   const ledger = new Ledger(() => clockError(scenario));
   const { overlay, nodes } = scenario.cluster;
   const fixed = overlay === undefined ? null : new OverlayChecks(overlay, nodes.length);
-  const probes = [
-    watch(ledger, fixed),
-    ...(invariants === "converge" && libraryNodesOf(scenario) !== undefined
-      ? [agreement(ledger, isLibraryCluster(scenario))]
-      : []),
-    ...(invariants === "converge" && !isLibraryCluster(scenario)
-      ? [convergence(ledger, recoveryOf(scenario), fixed !== null)]
-      : []),
-  ];
+  const probes = [watch(ledger, fixed)];
+  if (invariants === "converge") {
+    if (libraryNodesOf(scenario) !== undefined) probes.push(agreement(ledger, isLibraryCluster(scenario)));
+    if (!isLibraryCluster(scenario)) probes.push(convergence(ledger, recoveryOf(scenario), fixed !== null));
+  }
   return { probes: probes.map(guarded), broken: () => broken };
 }
 

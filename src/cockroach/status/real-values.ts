@@ -1,11 +1,10 @@
 import type { Info } from "../../gossip/info.ts";
 import { clusterIdKey, nodeIdOfKey, sentinelKey, systemConfigKey } from "../../gossip/keys.ts";
 import { nanosecondsSince1970 } from "../../gossip/stamp.ts";
-import { encodeValue, valueData } from "../../gossip/wire/checksum.ts";
+import { encodeValue, hasData, valueData } from "../../gossip/wire/checksum.ts";
 import { decodeNodeDescriptor, encodeNodeDescriptor, type ServerVersion } from "../../gossip/wire/descriptors.ts";
 import { readableValue } from "../../gossip/wire/readable-values.ts";
-import type { NodeRelease } from "../../scenario/cockroach/settings.ts";
-import { baseRelease } from "../../scenario/cockroach/settings.ts";
+import { baseRelease, type NodeRelease } from "../../scenario/cockroach/settings.ts";
 import type { InspectedNode } from "../cluster.ts";
 
 /** These values are already valid, or are never read. */
@@ -27,7 +26,7 @@ export class RealValues {
   /** The value with its header. */
   of({ key, value, nodeId }: Info): Uint8Array {
     const { release, rangeReplicas = [] } = this.#nodes.get(nodeId) ?? {};
-    if (value.bytes.length <= headerLength || release === undefined || settled.has(key)) return value.bytes;
+    if (!hasData(value.bytes) || release === undefined || settled.has(key)) return value.bytes;
     const data = valueData(value.bytes);
     if (nodeIdOfKey(key) !== null) return encodeValue(key, withVersion(data, release));
     if (release.background === null) return value.bytes;
@@ -40,8 +39,6 @@ export class RealValues {
     return real === data ? value.bytes : encodeValue(key, real);
   }
 }
-
-const headerLength = 5;
 
 function withVersion(data: Uint8Array, { protocol }: NodeRelease): Uint8Array {
   const descriptor = decodeNodeDescriptor(data);

@@ -2,7 +2,7 @@ import { exponential, lognormalFactor } from "../../kernel/distributions.ts";
 import type { Random } from "../../kernel/random.ts";
 import { type Duration, second, type Time } from "../../kernel/time.ts";
 import { changesUntilPublished } from "../../scenario/cockroach/store-changes.ts";
-import type { CockroachPublishers } from "./publishers.ts";
+import { type CockroachPublishers, repeat } from "./publishers.ts";
 
 /** How often a node compares the load of its stores with what it published: the interval of its metrics. */
 const loadInterval = 10 * second;
@@ -58,10 +58,10 @@ export class Stores {
     const { storeInterval, storeQueries } = this.#publishers.background(this.#node);
     const publish = () => this.#publish(this.#stores);
     publish();
-    this.#repeat(Math.floor(this.#random.uniform() * storeInterval), storeInterval, publish);
+    this.#repeat(this.#random, storeInterval, publish);
     if (storeQueries === 0) return;
     const loads = this.#random.fork("loads");
-    this.#repeat(Math.floor(loads.uniform() * loadInterval), loadInterval, () => this.#changeLoads(loads));
+    this.#repeat(loads, loadInterval, () => this.#changeLoads(loads));
   }
 
   #publish(stores: readonly Store[]): void {
@@ -99,7 +99,7 @@ export class Stores {
     if (wait > storeInterval) return;
     const { version } = store;
     const publish = () => {
-      if (store.version === version && this.#isAlive()) this.#publish([store]);
+      if (store.version === version && this.#publishers.life(this.#node) === this.#life) this.#publish([store]);
     };
     this.#publishers.scheduler.schedule(Math.max(1, storeSpacing, Math.round(wait)), publish, this.#node);
   }
@@ -116,17 +116,8 @@ export class Stores {
     }
   }
 
-  #isAlive(): boolean {
-    return this.#publishers.life(this.#node) === this.#life;
-  }
-
-  #repeat(first: Duration, every: Duration, action: () => void): void {
-    const { scheduler } = this.#publishers;
-    const next = () => {
-      if (!this.#isAlive()) return;
-      action();
-      scheduler.schedule(every, next, this.#node);
-    };
-    scheduler.schedule(first, next, this.#node);
+  /** The first turn comes at a random moment of the interval. */
+  #repeat(random: Random, every: Duration, action: () => void): void {
+    repeat(this.#publishers, this.#node, { first: Math.floor(random.uniform() * every), every }, action);
   }
 }
