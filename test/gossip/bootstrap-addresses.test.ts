@@ -26,11 +26,16 @@ function made(...known: [string, number][]): BootstrapAddresses {
   return addresses;
 }
 
+/** No known address, and a storage that holds these. */
+function withStorage(...stored: string[]) {
+  const [addresses, memory] = [made(), new Memory(...stored)];
+  addresses.setStorage(memory);
+  return { addresses, memory };
+}
+
 describe("H1: setting a storage", () => {
   test("loads the stored addresses; their owners are unknown", () => {
-    const addresses = made();
-    const memory = new Memory("a:1", "b:1");
-    addresses.setStorage(memory);
+    const { addresses, memory } = withStorage("a:1", "b:1");
     expect([addresses.list(), addresses.ownerOf("a:1"), memory.writes]).toEqual([["a:1", "b:1"], 0, 0]);
   });
 
@@ -41,9 +46,7 @@ describe("H1: setting a storage", () => {
   });
 
   test("H5: never includes the node's own address", () => {
-    const addresses = made();
-    const memory = new Memory("own:1", "b:1");
-    addresses.setStorage(memory);
+    const { addresses, memory } = withStorage("own:1", "b:1");
     expect(addresses.list()).toEqual(["b:1"]);
     addresses.add("c:1", 3);
     expect(memory.addresses).toEqual(["b:1", "c:1"]);
@@ -61,9 +64,7 @@ describe("H1: setting a storage", () => {
 });
 
 test("H2: a known address is not stored again, but its owner is updated", () => {
-  const addresses = made();
-  const memory = new Memory("a:1");
-  addresses.setStorage(memory);
+  const { addresses, memory } = withStorage("a:1");
   for (const nodeId of [1, 2]) {
     addresses.add("a:1", nodeId);
     expect(addresses.ownerOf("a:1")).toBe(nodeId);
@@ -72,9 +73,7 @@ test("H2: a known address is not stored again, but its owner is updated", () => 
 });
 
 test("D5: a new one is stored", () => {
-  const addresses = made();
-  const memory = new Memory();
-  addresses.setStorage(memory);
+  const { addresses, memory } = withStorage();
   addresses.add("a:1", 1);
   expect(memory.addresses).toEqual(["a:1"]);
 });

@@ -18,7 +18,12 @@ function makeBootstrap(addresses: readonly string[] = ["a", "b", "c"]) {
     },
   });
   bootstrap.setResolvers(addresses);
-  return { bootstrap, environment, state };
+  /** All addresses that have been dialled when this much more time has passed. */
+  const startedAfter = (duration: number) => {
+    environment.advance(duration);
+    return state.started;
+  };
+  return { bootstrap, environment, state, startedAfter };
 }
 
 describe("addresses", () => {
@@ -56,62 +61,53 @@ describe("addresses", () => {
 
 describe("the loop", () => {
   test("T1: dials immediately, pauses, and then waits for a signal", () => {
-    const { bootstrap, environment, state } = makeBootstrap();
+    const { bootstrap, environment, state, startedAfter } = makeBootstrap();
     bootstrap.start();
     expect(state.started).toEqual(["a"]);
-    environment.advance(10 * second);
-    expect(state.started).toEqual(["a"]);
+    expect(startedAfter(10 * second)).toEqual(["a"]);
     bootstrap.signalStalled();
     environment.settle();
     expect(state.started).toEqual(["a", "b"]);
   });
 
   test("T1: a signal during the pause takes effect after it, and two signals count as one", () => {
-    const { bootstrap, environment, state } = makeBootstrap();
+    const { bootstrap, startedAfter } = makeBootstrap();
     bootstrap.start();
     bootstrap.signalStalled();
     bootstrap.signalStalled();
-    environment.advance(second - 1);
-    expect(state.started).toEqual(["a"]);
-    environment.advance(1);
-    expect(state.started).toEqual(["a", "b"]);
-    environment.advance(10 * second);
-    expect(state.started).toEqual(["a", "b"]);
+    expect(startedAfter(second - 1)).toEqual(["a"]);
+    expect(startedAfter(1)).toEqual(["a", "b"]);
+    expect(startedAfter(10 * second)).toEqual(["a", "b"]);
   });
 
   test("T1: a signal before the start takes effect after the first pause", () => {
-    const { bootstrap, environment, state } = makeBootstrap();
+    const { bootstrap, startedAfter } = makeBootstrap();
     bootstrap.signalStalled();
     bootstrap.start();
-    environment.advance(second - 1);
-    expect(state.started).toEqual(["a"]);
-    environment.advance(1);
-    expect(state.started).toEqual(["a", "b"]);
+    expect(startedAfter(second - 1)).toEqual(["a"]);
+    expect(startedAfter(1)).toEqual(["a", "b"]);
   });
 
   test("T1: the second dial comes one pause after the first, regardless of the number of signals", () => {
-    const { bootstrap, environment, state } = makeBootstrap();
+    const { bootstrap, environment, startedAfter } = makeBootstrap();
     bootstrap.start();
     environment.advance(5 * second);
     bootstrap.signalStalled();
     environment.settle();
     bootstrap.signalStalled();
-    environment.advance(second - 1);
-    expect(state.started).toEqual(["a", "b"]);
-    environment.advance(1);
-    expect(state.started).toEqual(["a", "b", "c"]);
+    expect(startedAfter(second - 1)).toEqual(["a", "b"]);
+    expect(startedAfter(1)).toEqual(["a", "b", "c"]);
   });
 
   test("T1: does not dial when no connection is needed, but still pauses", () => {
-    const { bootstrap, environment, state } = makeBootstrap();
+    const { bootstrap, environment, state, startedAfter } = makeBootstrap();
     state.needed = false;
     bootstrap.start();
     bootstrap.signalStalled();
     state.needed = true;
     environment.settle();
     expect(state.started).toEqual([]);
-    environment.advance(second);
-    expect(state.started).toEqual(["a"]);
+    expect(startedAfter(second)).toEqual(["a"]);
   });
 
   test("T1, Q4: checks the status when there is no address left", () => {

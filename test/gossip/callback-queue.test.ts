@@ -13,14 +13,11 @@ function waiting(seconds: readonly number[], isObserved: boolean): number[] {
     callbackStarted() {},
   } as Partial<Observer> as Observer;
   const queue = new CallbackQueue(environment, isObserved ? observer : null);
+  const duration = () => 2 * second;
+  const reader = new InfoReader(() => {}, duration);
   for (const time of seconds) {
     environment.advance(time * second - environment.time);
-    queue.add(info({ key: "a" }), [
-      new InfoReader(
-        () => {},
-        () => 2 * second,
-      ),
-    ]);
+    queue.add(info({ key: "a" }), [reader]);
     queue.wake();
     environment.settle();
   }

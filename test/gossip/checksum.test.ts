@@ -27,11 +27,8 @@ const vectors = [
 ];
 
 describe("A.2 raw bytes of a value", () => {
-  test.each(vectors)("$name: is encoded to the exact bytes", ({ key, data, raw }) => {
+  test.each(vectors)("$name: is encoded to the exact bytes, verified and decoded", ({ key, data, raw }) => {
     expect(hex(encodeValue(key, fromHex(data)))).toBe(raw);
-  });
-
-  test.each(vectors)("$name: is verified and decoded", ({ key, data, raw }) => {
     expect(verifyValue(key, fromHex(raw))).toBe(true);
     expect(hex(valueData(fromHex(raw)))).toBe(data);
   });
@@ -57,8 +54,12 @@ describe("A.2 raw bytes of a value", () => {
     expect(hex(encodeValue("é€😀", fromHex("")))).toBe("743a602703");
   });
 
-  test("the wrong key is detected", () => {
-    expect(verifyValue("node:4", fromHex("9b93d73903"))).toBe(false);
+  test.each([
+    ["the wrong key is detected", "node:4", "9b93d73903", false],
+    ["a stored 0 means no checksum, and is accepted", "any", "0000000003ffff", true],
+    ["the checksum covers the tag", "node:3", "9b93d73901", false],
+  ])("%s", (_, key, raw, isValid) => {
+    expect(verifyValue(key, fromHex(raw))).toBe(isValid);
   });
 
   test("a checksum of 0 is stored as 1", () => {
@@ -66,14 +67,6 @@ describe("A.2 raw bytes of a value", () => {
     const raw = encodeValue("zero", fromHex("33987838"));
     expect(hex(raw)).toBe("000000010333987838");
     expect(verifyValue("zero", raw)).toBe(true);
-  });
-
-  test("a stored 0 means no checksum, and is accepted", () => {
-    expect(verifyValue("any", fromHex("0000000003ffff"))).toBe(true);
-  });
-
-  test("the checksum covers the tag", () => {
-    expect(verifyValue("node:3", fromHex("9b93d73901"))).toBe(false);
   });
 
   test("an empty value is accepted and has no data", () => {

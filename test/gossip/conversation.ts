@@ -49,16 +49,14 @@ interface Conversation {
 /** A node that has an open stream to node 2, which has answered. */
 export function connectedNode(options: ConstructorParameters<typeof TestNode>[0] = {}): Conversation {
   const { node, stream } = dialledNode(options);
-  stream.handler.received(responseFrom(2));
-  node.environment.settle();
+  node.receive(stream, responseFrom(2));
   return { node, stream };
 }
 
 /** One whose stream has opened, and that has heard nothing yet. */
 export function dialledNode(options: ConstructorParameters<typeof TestNode>[0] = {}): Conversation {
   const node = new TestNode(options);
-  node.gossip.start([addressOf(2)]);
-  node.environment.settle();
+  node.start([addressOf(2)]);
   const stream = node.lastDialled;
   stream.handler.opened();
   return { node, stream };

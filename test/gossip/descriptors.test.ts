@@ -25,14 +25,12 @@ const empty: NodeDescriptor = { ...plain, nodeId: 0, address: "" };
 describe("A.1 node descriptor", () => {
   const g11 = "080112160a03746370120f3132372e302e302e313a32363235371a0022002a080800100018002000";
 
-  test("G11: version 2.0 and older", () => {
-    expect(hex(encodeNodeDescriptor(plain, "2.0"))).toBe(g11);
-    expect(decodeNodeDescriptor(fromHex(g11))).toEqual(plain);
-  });
-
-  test("G12: version 2.1", () => {
-    expect(hex(encodeNodeDescriptor(plain, "2.1"))).toBe(`${g11}32003800`);
-    expect(decodeNodeDescriptor(fromHex(`${g11}32003800`))).toEqual(plain);
+  test.each([
+    ["G11", "2.0", g11],
+    ["G12", "2.1", `${g11}32003800`],
+  ] as const)("%s: the fields of version %s", (_, fields, bytes) => {
+    expect(hex(encodeNodeDescriptor(plain, fields))).toBe(bytes);
+    expect(decodeNodeDescriptor(fromHex(bytes))).toEqual(plain);
   });
 
   test("every field is encoded in its place", () => {
@@ -118,24 +116,21 @@ describe("A.1 node descriptor", () => {
 
 const anyText = fc.string({ unit: "grapheme" });
 const anyInt32 = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
-const anyTier = fc.record({ key: anyText, value: anyText }, { noNullPrototype: true });
+/** With the prototype that a decoded object has. */
+const record = <Fields>(model: { [Name in keyof Fields]: fc.Arbitrary<Fields[Name]> }) =>
+  fc.record(model, { noNullPrototype: true });
+const anyTier = record({ key: anyText, value: anyText });
 
-const anyDescriptor: fc.Arbitrary<NodeDescriptor> = fc.record(
-  {
-    nodeId: anyInt32,
-    address: anyText,
-    attrs: fc.array(anyText),
-    locality: fc.array(anyTier),
-    serverVersion: fc.record(
-      { major: anyInt32, minor: anyInt32, patch: anyInt32, unstable: anyInt32 },
-      { noNullPrototype: true },
-    ),
-    buildTag: anyText,
-    startedAt: fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),
-    localityAddresses: fc.array(fc.record({ address: anyText, tier: anyTier }, { noNullPrototype: true })),
-  },
-  { noNullPrototype: true },
-);
+const anyDescriptor: fc.Arbitrary<NodeDescriptor> = record({
+  nodeId: anyInt32,
+  address: anyText,
+  attrs: fc.array(anyText),
+  locality: fc.array(anyTier),
+  serverVersion: record({ major: anyInt32, minor: anyInt32, patch: anyInt32, unstable: anyInt32 }),
+  buildTag: anyText,
+  startedAt: fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),
+  localityAddresses: fc.array(record({ address: anyText, tier: anyTier })),
+});
 
 /** The hex digits of a text in ASCII. */
 function text(ascii: string): string {

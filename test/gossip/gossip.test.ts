@@ -83,16 +83,17 @@ describe("the server's responses", () => {
     expect(stream.sent[1]!.stamps.entries()).toEqual([[1, own]]);
   });
 
-  test("V2: the receiving loop may run first", () => {
+  test.each([
+    ["the receiving loop may run first", { receiverFirst: true }, ["response-ack", "response-first"]],
+    [
+      "outside a simulation, the sending loop runs first",
+      { scheduling: undefined },
+      ["response-first", "response-ack"],
+    ],
+  ])("V2: %s", (_, environment, sent) => {
     const node = new TestNode();
-    node.environment.receiverFirst = true;
-    expect(kinds(node.accept(requestFrom(2)))).toEqual(["response-ack", "response-first"]);
-  });
-
-  test("V2: outside a simulation both loops run, the sending one first", () => {
-    const node = new TestNode();
-    node.environment.scheduling = undefined;
-    expect(kinds(node.accept(requestFrom(2)))).toEqual(["response-first", "response-ack"]);
+    Object.assign(node.environment, environment);
+    expect(kinds(node.accept(requestFrom(2)))).toEqual(sent);
   });
 
   test("V4.4, L7: each Request is acknowledged once, and its infos are not sent back", () => {
@@ -100,16 +101,8 @@ describe("the server's responses", () => {
     const stream = node.accept(requestFrom(2));
     stream.sent.length = 0;
     const delta = [info({ key: "a", nodeId: 2 })];
-    stream.handler.received(
-      makeRequest({
-        kind: "request-delta",
-        nodeId: 2,
-        identity: { address: addressOf(2), clusterId: zero },
-        stamps: new StampList([[2, delta[0]!.originStamp]]),
-        delta,
-      }),
-    );
-    node.environment.settle();
+    const stamps = new StampList([[2, delta[0]!.originStamp]]);
+    node.receive(stream, makeRequest({ ...requestFrom(2, { delta }), stamps }));
     expect(kinds(stream)).toEqual(["response-ack"]);
     expect(node.gossip.store.get("a")?.hops).toBe(1);
   });
@@ -119,8 +112,7 @@ describe("the server's responses", () => {
     const streams = [2, 3].map((peer) => node.accept(requestFrom(peer)));
     for (const stream of streams) stream.sent.length = 0;
     node.gossip.addInfo("b", zero, 0);
-    node.gossip.addInfo("a", zero, 0);
-    node.environment.settle();
+    node.publish("a");
     for (const stream of streams) expect(deltas(stream)).toEqual([["a", "b"]]);
   });
 
@@ -130,8 +122,7 @@ describe("the server's responses", () => {
       node.accept(requestFrom(3, { delta: [nodeInfo(3), nodeInfo(4, 1), info({ key: "a", nodeId: 3 })] }));
       const stamps = new StampList([...node.gossip.store.highWater.entries()]);
       const stream = node.accept(makeRequest({ ...requestFrom(2), stamps }));
-      node.gossip.addInfo("b", zero, 0);
-      node.environment.settle();
+      node.publish("b");
       return deltas(stream);
     };
     expect(first(true)).toEqual([["node:3", "node:4"], [], ["b"]]);
@@ -154,8 +145,7 @@ describe("the server's responses", () => {
     const node = new TestNode({ options: { ...quiet, highWaterStamps: "delta" } });
     node.gossip.addInfo("a", zero, 0);
     const stream = node.accept(requestFrom(2));
-    stream.handler.received(requestFrom(2, { delta: [info({ key: "b", nodeId: 2 })] }));
-    node.environment.settle();
+    node.receive(stream, requestFrom(2, { delta: [info({ key: "b", nodeId: 2 })] }));
     // The last one sends the info back: the Request did not say that node 2 has it.
     expect(stream.sent.map(({ stamps }) => stamps.count)).toEqual([1, 0, 1, 0]);
   });
@@ -182,8 +172,7 @@ describe("V4.1: admission", () => {
     expect(kinds(refused)).toEqual(["response-first", "response-forward", "response-ack"]);
     expect(refused.sent[1]).toMatchObject({ alternate: { nodeId: 3, address: addressOf(3) } });
     expect(refused.isClosed).toBe(false);
-    refused.handler.received(requestFrom(9, { delta: [info({ key: "b", nodeId: 9 })] }));
-    node.environment.settle();
+    node.receive(refused, requestFrom(9, { delta: [info({ key: "b", nodeId: 9 })] }));
     expect(node.gossip.store.get("b")).toBeDefined();
     expect(kinds(refused).slice(3)).toEqual(["response-ack", "response-delta"]);
     refused.handler.closed(null);
@@ -232,51 +221,43 @@ describe("V4.1: admission", () => {
     const stream = node.accept(requestFrom(0, { address: addressOf(7) }));
     expect(kinds(stream)).toEqual(["response-first", "response-ack"]);
     expect(node.gossip.server.incoming.size).toBe(0);
-    stream.handler.received(requestFrom(7));
-    node.environment.settle();
+    node.receive(stream, requestFrom(7));
     expect([...node.gossip.server.incoming.ids()]).toEqual([7]);
   });
 });
 
 describe("a client", () => {
+  /** A node that has one info, and whose stream to node 2 has just opened. */
+  function opened(options = quiet) {
+    const node = new TestNode({ options });
+    node.gossip.addInfo("a", zero, 0);
+    node.start([addressOf(2)]);
+    node.lastDialled.handler.opened();
+    return { node, stream: node.lastDialled };
+  }
+
   test("D.3 29, L1: its first Request has its identity and stamps, and no infos", () => {
     const node = new TestNode();
     node.gossip.addInfo("a", zero, 0);
-    node.gossip.start([addressOf(2)]);
-    node.environment.settle();
+    node.start([addressOf(2)]);
     expect(node.gossip.outgoing.size).toBe(1);
     node.lastDialled.handler.opened();
-    expect(node.lastDialled.sent).toHaveLength(1);
-    expect(node.lastDialled.sent[0]).toMatchObject({
-      kind: "request-first",
-      nodeId: 1,
-      delta: [],
-      identity: { address: addressOf(1) },
-    });
+    const identity = { address: addressOf(1) };
+    expect(node.lastDialled.sent).toMatchObject([{ kind: "request-first", nodeId: 1, delta: [], identity }]);
     expect(node.lastDialled.sent[0]!.stamps.count).toBe(1);
   });
 
   test("L3: sends nothing more before the first Response", () => {
-    const node = new TestNode();
-    node.gossip.addInfo("a", zero, 0);
-    node.gossip.start([addressOf(2)]);
-    node.environment.settle();
-    const stream = node.lastDialled;
-    stream.handler.opened();
+    const { node, stream } = opened();
     node.gossip.addInfo("b", zero, 0);
     node.environment.advance(second - 1);
     expect(kinds(stream)).toEqual(["request-first"]);
-    stream.handler.received(responseFrom(2));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2));
     expect(deltas(stream)).toEqual([[], ["a", "b"]]);
   });
 
   test("L3: or before one second has passed without one", () => {
-    const node = new TestNode();
-    node.gossip.addInfo("a", zero, 0);
-    node.gossip.start([addressOf(2)]);
-    node.environment.settle();
-    node.lastDialled.handler.opened();
+    const { node } = opened();
     node.environment.advance(second - 1);
     expect(deltas(node.lastDialled)).toEqual([[]]);
     node.environment.advance(1);
@@ -284,11 +265,7 @@ describe("a client", () => {
   });
 
   test("L3: `at-once` sends all its infos immediately, once", () => {
-    const node = new TestNode({ options: { ...quiet, firstSend: "at-once" } });
-    node.gossip.addInfo("a", zero, 0);
-    node.gossip.start([addressOf(2)]);
-    node.environment.settle();
-    node.lastDialled.handler.opened();
+    const { node } = opened({ ...quiet, firstSend: "at-once" });
     node.environment.settle();
     expect(deltas(node.lastDialled)).toEqual([[], ["a"]]);
     node.lastDialled.handler.received(responseFrom(2));
@@ -314,8 +291,7 @@ describe("a client", () => {
     const { node, stream } = connectedNode();
     stream.sent.length = 0;
     const stamps = new StampList([[3, 100]]);
-    stream.handler.received(responseFrom(2, [info({ key: "a", nodeId: 3, originStamp: 100 })], stamps));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2, [info({ key: "a", nodeId: 3, originStamp: 100 })], stamps));
     expect(stream.sent).toEqual([]);
     expect(node.gossip.store.get("a")).toMatchObject({ hops: 1, peerId: 2 });
   });
@@ -332,8 +308,7 @@ describe("a client", () => {
 
   test("identity `first-request`: sends its identity once per stream", () => {
     const { node, stream } = connectedNode({ options: { ...quiet, identity: "first-request" } });
-    node.gossip.addInfo("a", zero, 0);
-    node.environment.settle();
+    node.publish("a");
     expect(stream.sent.map(({ identity }) => identity !== null)).toEqual([true, false]);
     hangUp(node, stream);
     node.environment.advance(2 * second);
@@ -350,11 +325,9 @@ describe("what a client does with a Response", () => {
 
   test("D.3 30, L2, T4: dials its own address if it is in the join list, and closes that connection", () => {
     const node = new TestNode();
-    node.gossip.start([addressOf(1)]);
-    node.environment.settle();
+    node.start([addressOf(1)]);
     node.lastDialled.handler.opened();
-    node.lastDialled.handler.received(responseFrom(1));
-    node.environment.settle();
+    node.receive(node.lastDialled, responseFrom(1));
     expect([node.lastDialled.isClosed, node.gossip.outgoing.size, reasons(node)]).toEqual([true, 0, ["loopback"]]);
   });
 
@@ -364,15 +337,13 @@ describe("what a client does with a Response", () => {
   ])("D.3 31, L2: of two mutual connections with node 2, node %i closes its own: %s", (nodeId, givesUp) => {
     const { node, stream } = connectedNode({ nodeId });
     node.accept(requestFrom(2));
-    stream.handler.received(responseFrom(2));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2));
     expect([stream.isClosed, node.gossip.outgoing.size]).toEqual([givesUp, givesUp ? 0 : 1]);
   });
 
   test("M2: follows a forward even without free space", () => {
     const { node, stream } = connectedNode();
-    stream.handler.received(forwardFrom(2, 5));
-    node.environment.settle();
+    node.receive(stream, forwardFrom(2, 5));
     expect(stream.isClosed).toBe(true);
     expect(dials(node)).toEqual([addressOf(2), addressOf(5)]);
     expect(node.environment.events.at(-1)).toMatchObject({ type: "dialled", cause: "forward" });
@@ -381,40 +352,34 @@ describe("what a client does with a Response", () => {
 
   test("D.2 25: uses the forward address as given, even if it is unknown", () => {
     const { node, stream } = connectedNode();
-    stream.handler.received(
-      makeResponse({ kind: "response-forward", nodeId: 2, alternate: { nodeId: 8, address: "localhost:2345" } }),
-    );
-    node.environment.settle();
+    const alternate = { nodeId: 8, address: "localhost:2345" };
+    node.receive(stream, makeResponse({ kind: "response-forward", nodeId: 2, alternate }));
     expect(dials(node).at(-1)).toBe("localhost:2345");
   });
 
   test("L2: does not follow a forward to a node that is already its client", () => {
     const { node, stream } = connectedNode();
     node.accept(requestFrom(5));
-    stream.handler.received(forwardFrom(2, 5));
-    node.environment.settle();
+    node.receive(stream, forwardFrom(2, 5));
     expect([stream.isClosed, dials(node)]).toEqual([true, [addressOf(2)]]);
   });
 
   test("L2: does not follow a forward to an address that it is already dialling", () => {
     const { node, stream } = connectedNode();
     stream.handler.received(responseFrom(2, [nodeInfo(5)]));
-    stream.handler.received(forwardFrom(2, 5));
-    node.environment.settle();
+    node.receive(stream, forwardFrom(2, 5));
     const second = node.lastDialled;
     expect(dials(node)).toEqual([addressOf(2), addressOf(5)]);
     second.handler.opened();
     // A forward to where that very client is dialling.
-    second.handler.received(forwardFrom(5, 5));
-    node.environment.settle();
+    node.receive(second, forwardFrom(5, 5));
     expect(dials(node)).toEqual([addressOf(2), addressOf(5)]);
   });
 
   test("L2: ignores infos after a forward", () => {
     const { node, stream } = connectedNode();
     stream.handler.received(forwardFrom(2, 5));
-    stream.handler.received(responseFrom(2, [info({ key: "late", nodeId: 2 })]));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2, [info({ key: "late", nodeId: 2 })]));
     expect(node.gossip.store.get("late")).toBeUndefined();
   });
 });
@@ -433,13 +398,11 @@ describe("the end of a connection", () => {
 
   test("M2: two connections that end at the same moment are handled together", () => {
     const { node, stream } = connectedNode();
-    stream.handler.received(responseFrom(2, [nodeInfo(7, 6)]));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2, [nodeInfo(7, 6)]));
     const far = node.lastDialled;
     expect(far.address).toBe(addressOf(7));
     far.handler.opened();
-    far.handler.received(responseFrom(7));
-    node.environment.settle();
+    node.receive(far, responseFrom(7));
     expect(node.gossip.outgoing.size).toBe(2);
     stream.handler.closed("connection reset");
     far.handler.closed("connection reset");
@@ -450,8 +413,7 @@ describe("the end of a connection", () => {
   test("L1: a failed dial trips the breaker, and the next dial waits for it", () => {
     const node = new TestNode();
     node.environment.uniformNumber = 0.999;
-    node.gossip.start([addressOf(2)]);
-    node.environment.settle();
+    node.start([addressOf(2)]);
     const failAt: number[] = [];
     for (let i = 0; i < 4; i++) {
       failAt.push(node.environment.time);
@@ -474,10 +436,8 @@ describe("the end of a connection", () => {
   });
 
   test("Q1: the sentinel stops that", () => {
-    const { node } = connectedNode();
-    node.lastDialled.handler.received(
-      responseFrom(2, [nodeInfo(3), info({ key: "sentinel", nodeId: 2, ttlStamp: never })]),
-    );
+    const { node, stream } = connectedNode();
+    stream.handler.received(responseFrom(2, [nodeInfo(3), info({ key: "sentinel", nodeId: 2, ttlStamp: never })]));
     node.environment.advance(10 * second);
     expect(dials(node)).toEqual([addressOf(2)]);
   });
@@ -506,14 +466,7 @@ describe("the end of a connection", () => {
 
   test("Q3: a forward does not count as being connected", () => {
     const { node, stream } = connectedNode();
-    stream.handler.received(
-      makeResponse({
-        ...forwardFrom(2, 5),
-        kind: "response-forward",
-        alternate: { nodeId: 5, address: addressOf(5) },
-        delta: [info({ key: "cluster-id", nodeId: 2 })],
-      }),
-    );
+    stream.handler.received(makeResponse({ ...forwardFrom(2, 5), delta: [info({ key: "cluster-id", nodeId: 2 })] }));
     expect(node.connected).toBe(0);
   });
 });
@@ -521,21 +474,17 @@ describe("the end of a connection", () => {
 describe("tighten", () => {
   test("L2, M3: dials a node more than maxHops away, but not twice", () => {
     const { node, stream } = connectedNode();
-    stream.handler.received(responseFrom(2, [nodeInfo(3, 4), nodeInfo(7, 5)]));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2, [nodeInfo(3, 4), nodeInfo(7, 5)]));
     expect(dials(node)).toEqual([addressOf(2), addressOf(7)]);
-    stream.handler.received(responseFrom(2, [info({ key: "x", nodeId: 2 })]));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2, [info({ key: "x", nodeId: 2 })]));
     expect(dials(node)).toHaveLength(2);
   });
 
   test("M3: does nothing without free space", () => {
     const { node, stream } = connectedNode();
-    stream.handler.received(responseFrom(2, [nodeInfo(7, 1, 1)]));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2, [nodeInfo(7, 1, 1)]));
     node.gossip.outgoing.maxSize = 1;
-    stream.handler.received(responseFrom(2, [nodeInfo(7, 9, 2)]));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2, [nodeInfo(7, 9, 2)]));
     expect(dials(node)).toEqual([addressOf(2)]);
   });
 
@@ -544,24 +493,20 @@ describe("tighten", () => {
     const stream = node.accept(requestFrom(2, { delta: [nodeInfo(7, 1, 1)] }));
     node.environment.settle();
     node.gossip.outgoing.maxSize = 0;
-    stream.handler.received(requestFrom(2, { delta: [nodeInfo(7, 6, 2)] }));
-    node.environment.settle();
+    node.receive(stream, requestFrom(2, { delta: [nodeInfo(7, 6, 2)] }));
     expect(dials(node)).toEqual([]);
     node.gossip.outgoing.maxSize = 3;
-    stream.handler.received(requestFrom(2));
-    node.environment.settle();
+    node.receive(stream, requestFrom(2));
     expect(dials(node)).toEqual([addressOf(7)]);
   });
 
   test("tightenInterval: a search that found nothing delays the next one", () => {
     const node = new TestNode({ options: { ...quiet, tightenInterval: second } });
     const stream = node.accept(requestFrom(2));
-    stream.handler.received(requestFrom(2, { delta: [nodeInfo(7, 6)] }));
-    node.environment.settle();
+    node.receive(stream, requestFrom(2, { delta: [nodeInfo(7, 6)] }));
     expect(dials(node)).toEqual([]);
     node.environment.advance(second);
-    stream.handler.received(requestFrom(2));
-    node.environment.settle();
+    node.receive(stream, requestFrom(2));
     expect(dials(node)).toEqual([addressOf(7)]);
   });
 });
@@ -571,19 +516,16 @@ describe("cull", () => {
   function full(): { node: TestNode; streams: Map<number, Dialled> } {
     const { node, stream } = connectedNode();
     const sentinel = info({ key: "sentinel", nodeId: 2, ttlStamp: never });
-    stream.handler.received(responseFrom(2, [nodeInfo(2), sentinel, nodeInfo(7, 6), nodeInfo(8, 7)]));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2, [nodeInfo(2), sentinel, nodeInfo(7, 6), nodeInfo(8, 7)]));
     const streams = new Map([[2, stream]]);
     for (let count = 1; count < 3; count++) {
       const dialled = node.lastDialled;
       const peer = Number(/\d+/.exec(dialled.address)![0]);
       dialled.handler.opened();
-      dialled.handler.received(responseFrom(peer, [nodeInfo(peer, 0)]));
-      node.environment.settle();
+      node.receive(dialled, responseFrom(peer, [nodeInfo(peer, 0)]));
       streams.set(peer, dialled);
     }
-    streams.get(8)!.handler.received(responseFrom(8, [nodeInfo(9, 0), nodeInfo(10, 0)]));
-    node.environment.settle();
+    node.receive(streams.get(8)!, responseFrom(8, [nodeInfo(9, 0), nodeInfo(10, 0)]));
     return { node, streams };
   }
 
@@ -608,8 +550,7 @@ describe("timers", () => {
 
   test("M6, L5, M2: publishes gossip-clients with its descriptor, at the first peer id, every 2 s, and at a disconnect", () => {
     const node = new TestNode({ options: v21 });
-    node.gossip.start([addressOf(2)]);
-    node.environment.settle();
+    node.start([addressOf(2)]);
     expect(clients(node)).toBeUndefined();
     node.describe(1, addressOf(1));
     expect(clients(node)).toBe("");
@@ -652,11 +593,9 @@ describe("limits", () => {
     expect([node.gossip.outgoing.maxSize, node.gossip.server.incoming.maxSize]).toEqual([3, 3 + incomingSlack]);
     const stream = node.accept(requestFrom(2));
     const infos = Array.from({ length: 28 }, (_, i) => nodeInfo(i + 1));
-    stream.handler.received(requestFrom(2, { delta: infos.slice(0, 26) }));
-    node.environment.settle();
+    node.receive(stream, requestFrom(2, { delta: infos.slice(0, 26) }));
     expect([node.gossip.outgoing.maxSize, node.gossip.server.incoming.maxSize]).toEqual([3, 3 + incomingSlack]);
-    stream.handler.received(requestFrom(2, { delta: infos }));
-    node.environment.settle();
+    node.receive(stream, requestFrom(2, { delta: infos }));
     expect([node.gossip.outgoing.maxSize, node.gossip.server.incoming.maxSize]).toEqual([4, 4 + incomingSlack]);
   });
 });

@@ -67,43 +67,33 @@ function sender(highWaterStamps: "full" | "delta") {
 }
 
 describe("a map of stamps", () => {
+  function checkRaises(raises: readonly { nodeId: number; stamp: Stamp }[]): void {
+    const maps = new StampMaps(() => new CheckedArena());
+    const map = maps.create();
+    const model: Model = new Map();
+    for (const { nodeId, stamp } of raises) {
+      const before = model.get(nodeId);
+      raise(model, nodeId, stamp);
+      expect(maps.lacks(map, nodeId, stamp)).toBe(stamp > (before ?? unset));
+      expect(maps.ratchet(map, nodeId, stamp)).toBe(model.get(nodeId) !== before);
+      expect(maps.get(map, nodeId)).toBe(model.get(nodeId) ?? unset);
+    }
+    expect(entriesOf(maps, map)).toEqual(sorted(model));
+    maps.free(map);
+    expect(maps.size).toBe(0);
+  }
+
   test("is a map whose values only increase, and ignores node 0 (S8)", async () => {
-    await fc.assert(
-      fc.property(fc.array(fc.record({ nodeId, stamp })), (raises) => {
-        const maps = new StampMaps(() => new CheckedArena());
-        const map = maps.create();
-        const model: Model = new Map();
-        for (const { nodeId, stamp } of raises) {
-          const before = model.get(nodeId);
-          raise(model, nodeId, stamp);
-          expect(maps.lacks(map, nodeId, stamp)).toBe(stamp > (before ?? unset));
-          expect(maps.ratchet(map, nodeId, stamp)).toBe(model.get(nodeId) !== before);
-          expect(maps.get(map, nodeId)).toBe(model.get(nodeId) ?? unset);
-        }
-        expect(entriesOf(maps, map)).toEqual(sorted(model));
-        maps.free(map);
-        expect(maps.size).toBe(0);
-      }),
-    );
+    await fc.assert(fc.property(fc.array(fc.record({ nodeId, stamp })), checkRaises));
   });
 
   test("behaves the same when it grows from few nodes to many", { tags: "slow" }, async () => {
     const ids = fc.uniqueArray(fc.integer({ min: 1, max: 400 }), { minLength: 100, maxLength: 400 });
     await fc.assert(
       fc.property(ids, fc.array(fc.nat(399)), (ids, again) => {
-        const maps = new StampMaps(() => new CheckedArena());
-        const map = maps.create();
-        const model: Model = new Map();
-        for (const [time, id] of [...ids, ...again.map((at) => ids[at % ids.length]!)].entries()) {
-          // A bigint now and then.
-          const stamp = time % 7 === 0 ? 2n ** 60n + BigInt(time) : time;
-          raise(model, id, stamp);
-          maps.ratchet(map, id, stamp);
-          expect(maps.get(map, id)).toBe(model.get(id));
-        }
-        expect(entriesOf(maps, map)).toEqual(sorted(model));
-        maps.free(map);
-        expect(maps.size).toBe(0);
+        const all = [...ids, ...again.map((at) => ids[at % ids.length]!)];
+        // A bigint now and then.
+        checkRaises(all.map((nodeId, time) => ({ nodeId, stamp: time % 7 === 0 ? 2n ** 60n + BigInt(time) : time })));
       }),
       { numRuns: cases(50) },
     );

@@ -3,8 +3,8 @@ import type { Info } from "../../src/gossip/info.ts";
 import { Key, nodeIdOfKey, storeIdOfKey } from "../../src/gossip/keys.ts";
 import { NodeSet } from "../../src/gossip/peers/node-set.ts";
 import { never, type Stamp, unset } from "../../src/gossip/stamp.ts";
-import type { Callbacks } from "../../src/gossip/store/callbacks.ts";
 import { MonotonicClock } from "../../src/gossip/store/clock.ts";
+import type { KeyPattern } from "../../src/gossip/store/key-matcher.ts";
 import { KeyTable } from "../../src/gossip/store/key-table.ts";
 import { InfoTable } from "../../src/gossip/store/records/info-table.ts";
 import { IntList } from "../../src/gossip/store/records/int-list.ts";
@@ -66,11 +66,8 @@ describe("S1, S2: new infos", () => {
   });
 
   test("stamps and origin", () => {
-    const { ttlStamp, value, nodeId, hops, peerId, originStamp } = makeStore({ nodeId: 7 }).store.newInfo(
-      "a",
-      nothing,
-      50,
-    );
+    const { store } = makeStore({ nodeId: 7 });
+    const { ttlStamp, value, nodeId, hops, peerId, originStamp } = store.newInfo("a", nothing, 50);
     expect([value.time, ttlStamp, nodeId, hops, peerId, originStamp]).toEqual([1000, 1050, 7, 0, 0, unset]);
   });
 
@@ -282,11 +279,7 @@ describe("S6, S7: deltas", () => {
       for (const one of infos.at(-1)!) made.store.add(one);
     }
     for (const [i, remote] of stamps.entries()) {
-      const expected = infos
-        .slice(i)
-        .flat()
-        .map(({ key }) => key);
-      expect(keys(made.deltaFor(remote))).toEqual(expected.sort());
+      expect(keys(made.deltaFor(remote))).toEqual(keys(infos.slice(i).flat()).sort());
     }
     const all = knownInFull([1, 2, 3]);
     expect(made.deltaFor(all)).toEqual([]);
@@ -399,6 +392,12 @@ describe("S9: the most distant node", () => {
 });
 
 describe("S10: the least useful peer", () => {
+  const peers = (...ids: number[]) => {
+    const set = new NodeSet(ids.length);
+    for (const id of ids) set.add(id);
+    return set;
+  };
+
   test("D.1 11", () => {
     const { store } = makeStore();
     const set = new NodeSet(3);
@@ -417,9 +416,7 @@ describe("S10: the least useful peer", () => {
 
   test("counts origins, not infos, over all keys", () => {
     const { store } = makeStore();
-    const set = new NodeSet(3);
-    set.add(2);
-    set.add(3);
+    const set = peers(2, 3);
     for (const key of ["a", "b", "c"]) store.add(info({ key, nodeId: 5, peerId: 2 }));
     for (const nodeId of [6, 7]) store.add(info({ key: `d${nodeId}`, nodeId, peerId: 3 }));
     expect(store.leastUseful(set)).toBe(2);
@@ -430,8 +427,7 @@ describe("S10: the least useful peer", () => {
     const made = makeStore();
     const { store } = made;
     made.uniform = () => random.uniform();
-    const set = new NodeSet(4);
-    for (const peerId of [2, 3, 4, 5]) set.add(peerId);
+    const set = peers(2, 3, 4, 5);
     for (const nodeId of [6, 7]) store.add(info({ key: `more ${nodeId}`, nodeId, peerId: 3 }));
     const count = 3000;
     const chosen = Array.from({ length: count }, () => store.leastUseful(set));
@@ -443,9 +439,7 @@ describe("S10: the least useful peer", () => {
 
   test("counts only unexpired infos", () => {
     const made = makeStore();
-    const set = new NodeSet(3);
-    set.add(2);
-    set.add(3);
+    const set = peers(2, 3);
     for (const nodeId of [5, 6]) made.store.add(info({ key: `a${nodeId}`, nodeId, peerId: 2, ttlStamp: 1500 }));
     made.store.add(info({ key: "b", nodeId: 5, peerId: 3 }));
     expect(made.store.leastUseful(set)).toBe(3);
@@ -669,19 +663,23 @@ describe("callbacks", () => {
     expect(register(made.store, /key2/).take()).toEqual(["key2"]);
   });
 
-  const registered = (
-    callbacks: Callbacks,
-    log: string[],
-    name: string,
-    pattern: Parameters<Callbacks["register"]>[0] = ".*",
-  ) => callbacks.register(pattern, (key) => log.push(`${name} ${key}`), {}, []);
-
-  test("K1: a regular expression is not anchored; a prefix also matches in the middle and is taken literally", () => {
+  /** Callbacks outside a store, which log their calls. */
+  function logging() {
     const log: string[] = [];
     const callbacks = promptCallbacks();
-    registered(callbacks, log, "regex", /b+/);
-    registered(callbacks, log, "prefix", { prefix: "a.b" });
-    for (const key of ["abc", "xa.b:1", "a.b:", "axb:1", "a.b"]) callbacks.queue(info({ key }), true);
+    const registered = (name: string, pattern: KeyPattern = ".*") =>
+      callbacks.register(pattern, (key) => log.push(`${name} ${key}`), {}, []);
+    const queue = (...keys: string[]) => {
+      for (const key of keys) callbacks.queue(info({ key }), true);
+    };
+    return { log, callbacks, registered, queue };
+  }
+
+  test("K1: a regular expression is not anchored; a prefix also matches in the middle and is taken literally", () => {
+    const { log, callbacks, registered, queue } = logging();
+    registered("regex", /b+/);
+    registered("prefix", { prefix: "a.b" });
+    queue("abc", "xa.b:1", "a.b:", "axb:1", "a.b");
     callbacks.wake();
     expect(log).toEqual([
       "regex abc",
@@ -696,41 +694,33 @@ describe("callbacks", () => {
 
   // Defect: callbacks.ts calls test() on the caller's RegExp, which with the flags g or y goes on from where it matched last.
   test("K1: the flags of a regular expression do not affect later matches", () => {
-    const log: string[] = [];
-    const callbacks = promptCallbacks();
-    registered(callbacks, log, "g", /key/g);
-    for (const key of ["key1", "key2", "key3"]) callbacks.queue(info({ key }), true);
+    const { log, callbacks, registered, queue } = logging();
+    registered("g", /key/g);
+    queue("key1", "key2", "key3");
     callbacks.wake();
     expect(log).toEqual(["g key1", "g key2", "g key3"]);
   });
 
   test("K3, K4: run in the order of registration, first in, first out; infos added by a callback come afterwards", () => {
-    const log: string[] = [];
-    const callbacks = promptCallbacks();
-    callbacks.register(
-      ".*",
-      (key) => {
-        log.push(`first ${key}`);
-        if (key === "a") callbacks.queue(info({ key: "c" }), true);
-        callbacks.wake();
-      },
-      {},
-      [],
-    );
-    registered(callbacks, log, "second");
-    callbacks.queue(info({ key: "a" }), true);
-    callbacks.queue(info({ key: "b" }), true);
+    const { log, callbacks, registered, queue } = logging();
+    const first = (key: string) => {
+      log.push(`first ${key}`);
+      if (key === "a") queue("c");
+      callbacks.wake();
+    };
+    callbacks.register(".*", first, {}, []);
+    registered("second");
+    queue("a", "b");
     callbacks.wake();
     expect(log).toEqual(["first a", "second a", "first b", "second b", "first c", "second c"]);
   });
 
   test("K5: when one is removed, the last one takes its place; calls already queued still run", () => {
-    const log: string[] = [];
-    const callbacks = promptCallbacks();
-    const [first] = ["1", "2", "3", "4"].map((name) => registered(callbacks, log, name));
-    callbacks.queue(info({ key: "a" }), true);
+    const { log, callbacks, registered, queue } = logging();
+    const [first] = ["1", "2", "3", "4"].map((name) => registered(name));
+    queue("a");
     first!();
-    callbacks.queue(info({ key: "b" }), true);
+    queue("b");
     first!();
     callbacks.wake();
     expect(log).toEqual(["1 a", "2 a", "3 a", "4 a", "4 b", "2 b", "3 b"]);

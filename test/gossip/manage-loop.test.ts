@@ -20,11 +20,9 @@ describe("one event at a time", () => {
   function crowded(): TestNode {
     const { node, stream } = connectedNode();
     node.accept(requestFrom(9));
-    stream.handler.received(responseFrom(2, [sentinel(), nodeInfo(6, 1, 1)]));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2, [sentinel(), nodeInfo(6, 1, 1)]));
     node.gossip.outgoing.maxSize = 1;
-    stream.handler.received(responseFrom(2, [nodeInfo(6, 9, 2)]));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2, [nodeInfo(6, 9, 2)]));
     expect(dials(node)).toEqual([addressOf(2)]);
     return node;
   }
@@ -50,8 +48,7 @@ describe("one event at a time", () => {
 
   test("M4: culls without an observer, too", () => {
     const { node, stream } = dialledNode({ isObserved: false });
-    stream.handler.received(responseFrom(2, [sentinel()]));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2, [sentinel()]));
     node.gossip.outgoing.maxSize = 1;
     node.environment.advance(75 * second);
     expect(node.gossip.status().client.connections).toEqual([]);
@@ -133,8 +130,7 @@ describe("status", () => {
       return get(key);
     };
     const start = node.environment.time;
-    node.gossip.start([addressOf(2)]);
-    node.environment.settle();
+    node.start([addressOf(2)]);
     const [setResolvers, loop, noAddressLeft] = [0, 0, second];
     expect(looks.splice(0)).toEqual([setResolvers, loop]);
     node.environment.advance(second);
@@ -149,8 +145,7 @@ describe("status", () => {
   test("T3: a stalled node dials a forward's address again, but not one that it is already dialling itself", () => {
     const { node, stream } = connectedNode();
     stream.handler.received(responseFrom(2, [nodeInfo(5), nodeInfo(6)]));
-    stream.handler.received(forwardFrom(2, 5));
-    node.environment.settle();
+    node.receive(stream, forwardFrom(2, 5));
     const forwarded = node.lastDialled;
     forwarded.handler.opened();
     forwarded.handler.received(responseFrom(5));
@@ -177,18 +172,15 @@ describe("limits", () => {
       return info({ key, value, nodeId, ttlStamp });
     });
     const stream = node.accept(requestFrom(2));
-    stream.handler.received(requestFrom(2, { delta: infos }));
-    node.environment.settle();
+    node.receive(stream, requestFrom(2, { delta: infos }));
     node.environment.advance(2 * second);
     expect(node.gossip.store.infos()).toEqual([]);
-    stream.handler.received(requestFrom(2, { delta: [nodeInfo(30)] }));
-    node.environment.settle();
+    node.receive(stream, requestFrom(2, { delta: [nodeInfo(30)] }));
     expect([node.gossip.outgoing.maxSize, node.gossip.server.incoming.maxSize]).toEqual([4, 4]);
     const buried = [26, 27, 28].map((of) =>
       info({ key: `node:${of}`, nodeId: of, value: madeAt(`node:${of}`, "", 2) }),
     );
-    stream.handler.received(requestFrom(2, { delta: buried }));
-    node.environment.settle();
+    node.receive(stream, requestFrom(2, { delta: buried }));
     expect([node.gossip.outgoing.maxSize, node.gossip.server.incoming.maxSize]).toEqual([3, 3]);
   });
 });

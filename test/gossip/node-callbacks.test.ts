@@ -5,11 +5,11 @@ import { info, madeAt, quiet, second, TestNode } from "./support.ts";
 
 describe("K6: the callbacks of the node itself", () => {
   test("a key that contains `system-db` is fatal, but the key itself is not", () => {
-    const { gossip, environment } = new TestNode();
-    expect(gossip.addInfo("system-db", new Uint8Array(9), 0)).toBe(true);
-    environment.settle();
-    gossip.addInfo("my-system-db", new Uint8Array(), 0);
-    expect(() => environment.settle()).toThrow("the key my-system-db contains system-db (K6)");
+    const node = new TestNode();
+    expect(node.gossip.addInfo("system-db", new Uint8Array(9), 0)).toBe(true);
+    node.environment.settle();
+    node.gossip.addInfo("my-system-db", new Uint8Array(), 0);
+    expect(() => node.environment.settle()).toThrow("the key my-system-db contains system-db (K6)");
   });
 
   test("run in the order system-db, node, store, then all others", () => {
@@ -62,30 +62,29 @@ describe("K4: callbacks that take time", () => {
   });
 
   test("delay calls for infos that arrive meanwhile", () => {
-    const { gossip, environment } = new TestNode();
+    const node = new TestNode();
     const calls: string[] = [];
-    gossip.registerCallback({ prefix: "slow" }, (key) => calls.push(key), { duration: () => 2 * second });
-    gossip.addInfo("slow:1", new Uint8Array(), 0);
-    environment.settle();
-    environment.advance(second);
-    gossip.addInfo("slow:2", new Uint8Array(), 0);
-    environment.settle();
+    node.gossip.registerCallback({ prefix: "slow" }, (key) => calls.push(key), { duration: () => 2 * second });
+    node.publish("slow:1", new Uint8Array());
+    node.environment.advance(second);
+    node.publish("slow:2", new Uint8Array());
     expect(calls).toEqual(["slow:1"]);
-    environment.advance(second);
+    node.environment.advance(second);
     expect(calls).toEqual(["slow:1", "slow:2"]);
   });
 
   test("stay in order, however many are waiting", () => {
-    const { gossip, environment } = new TestNode();
+    const node = new TestNode();
     const called: number[] = [];
-    gossip.registerCallback({ prefix: "k" }, (key) => called.push(Number(key.slice(2))), { duration: () => second });
+    node.gossip.registerCallback({ prefix: "k" }, (key) => called.push(Number(key.slice(2))), {
+      duration: () => second,
+    });
     const count = 200;
     for (let id = 0; id < count; id++) {
-      gossip.addInfo(`k:${id}`, new Uint8Array(), 0);
-      environment.settle();
-      if (id % 3 === 0) environment.advance(second);
+      node.publish(`k:${id}`, new Uint8Array());
+      if (id % 3 === 0) node.environment.advance(second);
     }
-    for (let more = 0; more < count; more++) environment.advance(second);
+    for (let more = 0; more < count; more++) node.environment.advance(second);
     expect(called).toEqual(Array.from({ length: count }, (_, id) => id));
   });
 });
@@ -96,10 +95,8 @@ describe("B.15: map iteration order in the original is random here", () => {
     node.environment.uniformNumber = uniform;
     const heard: string[] = [];
     node.gossip.registerCallback(".*", (key) => heard.push(key));
-    node.gossip.store.combineList(
-      delta.map((key) => info({ key, nodeId: 2, value: madeAt(key, "", 5) })),
-      2,
-    );
+    const infos = delta.map((key) => info({ key, nodeId: 2, value: madeAt(key, "", 5) }));
+    node.gossip.store.combineList(infos, 2);
     node.environment.settle();
     return heard;
   };
@@ -120,9 +117,7 @@ describe("B.15: map iteration order in the original is random here", () => {
       node.environment.settle();
       return heard;
     };
-    expect([calls(0), calls(0.99)]).toEqual([
-      ["b", "c", "a"],
-      ["a", "b", "c"],
-    ]);
+    expect(calls(0)).toEqual(["b", "c", "a"]);
+    expect(calls(0.99)).toEqual(["a", "b", "c"]);
   });
 });

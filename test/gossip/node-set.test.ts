@@ -33,17 +33,11 @@ describe("NodeSet", () => {
     }
   });
 
-  test("N2: a node that is added twice takes two places", () => {
+  test("N2: a node that is added twice takes two places, and is gone after one removal (a known defect of the original)", () => {
     const set = new NodeSet(3);
     set.add(1);
     set.add(1);
     expect([set.size, set.ids(), set.has(1)]).toEqual([2, [1], true]);
-  });
-
-  test("N2: after two additions and one removal, it does not contain the node (a known defect of the original)", () => {
-    const set = new NodeSet(3);
-    set.add(1);
-    set.add(1);
     set.remove(1);
     expect([set.size, set.ids(), set.has(1)]).toEqual([1, [], false]);
     set.remove(1);

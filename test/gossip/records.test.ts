@@ -121,26 +121,13 @@ test.each([0, hopsLimit - 20])("S5: hops are counted from %i on, beyond those th
 
 describe("the view of a message", () => {
   const contentOf = (message: GossipMessage) => {
-    const { kind, nodeId, identity, alternate, delta, stamps, length, lengths, infoCount, stampCount, changeCount } =
-      message;
-    const entries = delta.map((_, place) => [
-      message.keyIndexAt(place) === delta[place]!.keyIndex,
+    const { kind, nodeId, identity, alternate, delta, stamps } = message;
+    const sizes = [message.length, message.lengths, message.infoCount, message.stampCount, message.changeCount];
+    const entries = delta.map((info, place) => [
+      message.keyIndexAt(place) === info.keyIndex,
       message.entryLengthAt(place),
     ]);
-    return [
-      kind,
-      nodeId,
-      identity,
-      alternate,
-      delta,
-      stamps,
-      length,
-      lengths,
-      infoCount,
-      stampCount,
-      changeCount,
-      entries,
-    ];
+    return { kind, nodeId, identity, alternate, delta, stamps, sizes, entries };
   };
 
   test("A.4: shows what was written", async () => {
@@ -171,7 +158,6 @@ describe("the view of a message", () => {
       expect(message.identity?.address).toBe("host1:26257");
       expect(() => records.view(records.keep(message), null).identity).toThrow("only while it is sent");
     };
-    node.gossip.addInfo("a", new Uint8Array(), 0);
-    node.environment.settle();
+    node.publish("a", new Uint8Array());
   });
 });

@@ -3,7 +3,7 @@ import type { BootstrapStorage } from "../../src/gossip/peers/bootstrap-addresse
 import { encodeValue } from "../../src/gossip/wire/checksum.ts";
 import { encodeNodeDescriptor } from "../../src/gossip/wire/descriptors.ts";
 import { makeResponse } from "../../src/gossip/wire/messages.ts";
-import { dials } from "./conversation.ts";
+import { dialledNode, dials, forwardFrom } from "./conversation.ts";
 import { addressOf, descriptor, info, quiet, second, TestNode } from "./support.ts";
 
 const stored = (...addresses: string[]): BootstrapStorage & { addresses: readonly string[] } => ({
@@ -63,13 +63,8 @@ describe("H3: the first time that a node is not stalled", () => {
     node.environment.settle();
     const { handler } = node.lastDialled;
     handler.opened();
-    handler.received(
-      makeResponse({
-        kind: "response-first",
-        nodeId: 2,
-        delta: [nodeInfo(1), nodeInfo(2), nodeInfo(3), nodeInfo(4, ""), sentinel],
-      }),
-    );
+    const delta = [nodeInfo(1), nodeInfo(2), nodeInfo(3), nodeInfo(4, ""), sentinel];
+    handler.received(makeResponse({ kind: "response-first", nodeId: 2, delta }));
     node.environment.advance(3 * second);
     return node;
   }
@@ -100,8 +95,7 @@ describe("T2, L2: an address that cannot be resolved", () => {
   test("is skipped until it can be", () => {
     const node = new TestNode();
     node.environment.unresolvable.add(addressOf(2));
-    node.gossip.start([addressOf(2), addressOf(3)]);
-    node.environment.settle();
+    node.start([addressOf(2), addressOf(3)]);
     expect(dials(node)).toEqual([addressOf(3)]);
     node.environment.unresolvable.clear();
     node.lastDialled.handler.closed("gone");
@@ -110,15 +104,10 @@ describe("T2, L2: an address that cannot be resolved", () => {
   });
 
   test("is not followed in a forward", () => {
-    const node = new TestNode();
-    node.gossip.start([addressOf(2)]);
-    node.environment.settle();
+    const { node, stream } = dialledNode();
     node.environment.unresolvable.add(addressOf(3));
-    node.lastDialled.handler.opened();
-    const alternate = { nodeId: 3, address: addressOf(3) };
-    node.lastDialled.handler.received(makeResponse({ kind: "response-forward", nodeId: 2, alternate }));
-    node.environment.settle();
+    node.receive(stream, forwardFrom(2, 3));
     expect(dials(node)).toEqual([addressOf(2)]);
-    expect(node.lastDialled.isClosed).toBe(true);
+    expect(stream.isClosed).toBe(true);
   });
 });

@@ -9,13 +9,11 @@ const response = (nodeId: number) => makeResponse({ kind: "response-first", node
 describe("B.13: the counters of a node", () => {
   test("D.3 28: a server's streams count for the node and the server, a client's for the client and the server", () => {
     const node = new TestNode({ nodeId: 1, options: quiet });
-    node.gossip.start([addressOf(2)]);
-    node.environment.settle();
+    node.start([addressOf(2)]);
     node.gossip.addInfo("a", new Uint8Array(3), 0);
     node.lastDialled.handler.opened();
     const incoming = node.accept(requestFrom(3));
-    node.lastDialled.handler.received(response(2));
-    node.environment.settle();
+    node.receive(node.lastDialled, response(2));
     const { server } = node.gossip;
     const sum = (messages: readonly { length: number }[]) => messages.reduce((total, { length }) => total + length, 0);
     const outgoing = node.lastDialled.sent;
@@ -47,8 +45,7 @@ test("the status has peers, ages, limits, and the connections known from gossip-
   const node = new TestNode({ nodeId: 1, options: v21 });
   node.environment.advance(5 * second);
   node.describe(1, addressOf(1));
-  node.gossip.start([addressOf(2)]);
-  node.environment.settle();
+  node.start([addressOf(2)]);
   node.lastDialled.handler.opened();
   node.lastDialled.handler.received(response(2));
   node.accept(requestFrom(3));

@@ -21,8 +21,7 @@ describe("a server", () => {
   test("V1: checks the cluster id only in the first Request of a stream", () => {
     const node = new TestNode({ clusterId: id(1) });
     const stream = node.accept(requestFrom(2, { clusterId: id(1) }));
-    stream.handler.received(requestFrom(2, { clusterId: id(2), delta: [info({ key: "a", nodeId: 2 })] }));
-    node.environment.settle();
+    node.receive(stream, requestFrom(2, { clusterId: id(2), delta: [info({ key: "a", nodeId: 2 })] }));
     expect([stream.isClosed, node.gossip.store.get("a") !== undefined]).toEqual([false, true]);
   });
 
@@ -70,26 +69,22 @@ describe("a server", () => {
 describe("a client", () => {
   test("L4, S7: its first delta carries all node infos even if the server has them; the next one does not", () => {
     const { node, stream } = dialledNode();
-    stream.handler.received(responseFrom(2, [nodeInfo(3)], new StampList([[3, 100]])));
-    node.environment.settle();
-    node.gossip.addInfo("b", zero, 0);
-    node.environment.settle();
+    node.receive(stream, responseFrom(2, [nodeInfo(3)], new StampList([[3, 100]])));
+    node.publish("b");
     expect(deltas(stream)).toEqual([[], ["node:3"], ["b"]]);
   });
 
   test("L2, L4: does not send infos covered by the server's stamps", () => {
     const { node, stream } = connectedNode();
     node.gossip.addInfo("a", zero, 0);
-    stream.handler.received(responseFrom(2, [], new StampList([[1, node.gossip.store.highWater.get(1)]])));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2, [], new StampList([[1, node.gossip.store.highWater.get(1)]])));
     expect(deltas(stream)).toEqual([[]]);
   });
 
   test("L2: does not follow a forward to a connected node, recognized by its id", () => {
     const { node, stream } = connectedNode();
     node.gossip.outgoing.add(5);
-    stream.handler.received(forwardFrom(2, 5));
-    node.environment.settle();
+    node.receive(stream, forwardFrom(2, 5));
     expect([stream.isClosed, dials(node)]).toEqual([true, [addressOf(2)]]);
   });
 
@@ -97,8 +92,7 @@ describe("a client", () => {
     const { node, stream } = connectedNode();
     const alternate = { nodeId: 5, address: addressOf(5) };
     const delta = [info({ key: "a", nodeId: 2, value: madeAt("a", "", 1) })];
-    stream.handler.received(makeResponse({ kind: "response-forward", nodeId: 2, alternate, delta }));
-    node.environment.settle();
+    node.receive(stream, makeResponse({ kind: "response-forward", nodeId: 2, alternate, delta }));
     expect([node.gossip.store.get("a") !== undefined, dials(node).at(-1)]).toEqual([true, addressOf(5)]);
   });
 
@@ -110,8 +104,7 @@ describe("a client", () => {
     node.gossip.addInfo("a", zero, 0);
     node.environment.sendsFirst = sendsFirst;
     stream.handler.received(responseFrom(2, [nodeInfo(3)]));
-    stream.handler.received(forwardFrom(2, 5));
-    node.environment.settle();
+    node.receive(stream, forwardFrom(2, 5));
     expect([deltas(stream), stream.isClosed, dials(node).at(-1)]).toEqual([sent, true, addressOf(5)]);
   });
 
@@ -119,11 +112,9 @@ describe("a client", () => {
     const { node, stream } = dialledNode();
     node.gossip.addInfo("a", zero, 0);
     node.environment.sendsFirst = sendsFirst;
-    stream.handler.received(responseFrom(2, [nodeInfo(3)]));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2, [nodeInfo(3)]));
     expect(deltas(stream).length).toBe(sendsFirst ? 2 : 1);
-    stream.handler.received(responseFrom(2, []));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2, []));
     expect(deltas(stream)).toEqual([[], ["a", "node:3"]]);
   });
 
@@ -131,8 +122,7 @@ describe("a client", () => {
     const { node, stream } = dialledNode();
     node.gossip.addInfo("a", zero, 0);
     node.environment.sendsFirst = false;
-    stream.handler.received(responseFrom(2, []));
-    node.environment.settle();
+    node.receive(stream, responseFrom(2, []));
     expect(deltas(stream)).toEqual([[], ["a"]]);
   });
 });

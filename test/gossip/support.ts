@@ -299,6 +299,24 @@ export class TestNode {
     return stream;
   }
 
+  /** Starts the node with this join list, and lets it dial. */
+  start(addresses: readonly string[]): void {
+    this.gossip.start(addresses);
+    this.environment.settle();
+  }
+
+  /** Publishes a value without expiry, and lets the node pass it on. */
+  publish(key: string, data: Uint8Array = new Uint8Array(16)): void {
+    this.gossip.addInfo(key, data, 0);
+    this.environment.settle();
+  }
+
+  /** Hands the node a message on one of its streams, and lets it react. */
+  receive<Message>(stream: { handler: { received(message: Message): void } }, message: Message): void {
+    stream.handler.received(message);
+    this.environment.settle();
+  }
+
   describe(nodeId: number, address: string): void {
     this.gossip.setNodeDescriptor(descriptor(nodeId, address));
     this.environment.settle();

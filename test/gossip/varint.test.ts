@@ -81,19 +81,8 @@ test("compareUtf8 compares like the UTF-8 bytes", async () => {
 });
 
 test("compareUtf8 orders the first and last characters of each length", () => {
-  const ascending = [
-    "",
-    "a",
-    "\u{7f}",
-    "\u{80}",
-    "\u{7ff}",
-    "\u{800}",
-    "\u{d7ff}",
-    "\u{e000}",
-    "\u{ffff}",
-    "\u{10000}",
-    "\u{10ffff}",
-  ];
+  const characters = [0x61, 0x7f, 0x80, 0x7ff, 0x800, 0xd7ff, 0xe000, 0xffff, 0x10000, 0x10ffff];
+  const ascending = ["", ...characters.map((code) => String.fromCodePoint(code))];
   for (const [i, a] of ascending.entries()) {
     expect(ascending.map((b) => Math.sign(compareUtf8(a, b)))).toEqual(ascending.map((_, j) => Math.sign(i - j)));
   }

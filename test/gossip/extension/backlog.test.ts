@@ -86,14 +86,8 @@ test("only an info that does not fit is split, and it holds up only its own orig
   write("b");
   write("x", "v", 3);
   // The value has a header of 5 bytes.
-  expect([fragment(10), fragment(7), take(30), fragment(2), fragment(2), take(30)]).toEqual([
-    null,
-    ["12", false],
-    "x3",
-    ["34", false],
-    ["56", true],
-    "b2",
-  ]);
+  expect([fragment(10), fragment(7), take(30)]).toEqual([null, ["12", false], "x3"]);
+  expect([fragment(2), fragment(2), take(30)]).toEqual([["34", false], ["56", true], "b2"]);
 });
 
 test("a write that joins a round under way is not lost with it, and sent versions are freed", () => {

@@ -11,21 +11,6 @@ function targets(times: number[]) {
 }
 
 test.each([
-  [
-    [5, 6, 7, 12],
-    [1, 2, 3],
-  ],
-  [[40, 5, 40], [2]],
-  [[40, 40, 40], ["accept"]],
-  [
-    [40, 40, 40, 90, 90, 90],
-    [1, 2, 3],
-  ],
-])("with peers at %j ms, callers go to %j", (times, expected) => {
-  expect(targets(times)).toEqual(expected);
-});
-
-test.each([
   { dialMs: 3, waitedMs: 20, callers: 15 },
   { dialMs: 3, waitedMs: 1, callers: 6 },
   { dialMs: 240, waitedMs: 20, callers: 6 },
@@ -39,22 +24,19 @@ test.each([
   expect([given.callers - 1, given.callers].map(accepts)).toEqual([true, false]);
 });
 
-test("a forward has failed if one of the last 1,000 callers returns late, with the same stamp", () => {
-  const forwards = new Forwards();
-  for (let caller = 1; caller <= 1001; caller++) forwards.add(caller, 5, 0);
-  const returns = [
-    [2, 5, 1e9],
-    [2, 6, 1e9],
-    [2, 5, 1e8],
-    [1, 5, 1e9],
-  ] as const;
-  expect(returns.map(([caller, stamp, now]) => forwards.hasFailed(caller, stamp, now))).toEqual([
-    true,
-    false,
-    false,
-    false,
-  ]);
-});
+test.each([
+  [2, 5, 1e9, true],
+  [2, 6, 1e9, false],
+  [2, 5, 1e8, false],
+  [1, 5, 1e9, false],
+])(
+  "a forward has failed if one of the last 1,000 callers returns late, with the same stamp (%#)",
+  (id, stamp, now, hasFailed) => {
+    const forwards = new Forwards();
+    for (let caller = 1; caller <= 1001; caller++) forwards.add(caller, 5, 0);
+    expect(forwards.hasFailed(id, stamp, now)).toBe(hasFailed);
+  },
+);
 
 test("a forward fails 400 ms after the first one with that stamp, however often the caller returns", () => {
   const forwards = new Forwards();
@@ -63,6 +45,10 @@ test("a forward fails 400 ms after the first one with that stamp, however often 
 });
 
 test.each([
+  ["callers go to the three nearest peers", [5, 6, 7, 12], [1, 2, 3]],
+  ["or to the only local one", [40, 5, 40], [2]],
+  ["without a local peer, the server takes them", [40, 40, 40], ["accept"]],
+  ["up to twice its limit", [40, 40, 40, 90, 90, 90], [1, 2, 3]],
   ["a peer at 10 ms is local", [10, 90, 90], [1]],
   ["a slightly slower one is not", [10.001, 90, 90], ["accept"]],
   ["times below 5 ms count as 5 ms, and four times that is near", [1, 20, 20.001], [1, 2]],

@@ -5,6 +5,7 @@ import type { Info } from "../../../src/gossip/info.ts";
 import type { GossipOptions } from "../../../src/gossip/releases/options.ts";
 import { StampList } from "../../../src/gossip/wire/message-stamps.ts";
 import { makeResponse, type Request, type Response } from "../../../src/gossip/wire/messages.ts";
+import { responseFrom } from "../conversation.ts";
 import { addressOf, info, madeAt, quiet, second, TestNode } from "../support.ts";
 
 function libraryNode(nodeId: number, options: Partial<GossipOptions> = {}) {
@@ -19,10 +20,7 @@ function libraryNode(nodeId: number, options: Partial<GossipOptions> = {}) {
   });
   extension.hooks = hooks as never;
   extension.pacing = { targetDelay: second / 4, isUrgent: ({ key }) => key.text === "urgent", advanceCopies: () => [] };
-  const write = (key: string, data = new Uint8Array(1)) => {
-    node.gossip.addInfo(key, data, 0);
-    node.environment.settle();
-  };
+  const write = (key: string, data = new Uint8Array(1)) => node.publish(key, data);
   return Object.assign(node, { extension, hooks, write, link: () => [...extension.links][0]! });
 }
 
@@ -69,15 +67,19 @@ test("an urgent info overtakes as a copy, and enters the store in its turn", () 
   expect(client.gossip.getInfo("urgent")).toBeDefined();
 });
 
-test.each(["client", "server"] as const)("the %s's ping is answered once", (side) => {
-  const { [side]: node, exchange, down } = setUp();
-  exchange(6);
-  node.hooks.answered!.mockClear();
-  node.link().ping();
-  exchange(4);
-  expect(node.hooks.answered).toHaveBeenCalledOnce();
-  expect(down.sent).toEqual([]);
-});
+test.each(["client", "server"] as const)(
+  "only the first message, and the first after the %s's ping, is an answer",
+  (side) => {
+    const { [side]: node, client, exchange, down } = setUp();
+    exchange(6);
+    expect(client.hooks.answered).toHaveBeenCalledOnce();
+    node.hooks.answered!.mockClear();
+    node.link().ping();
+    exchange(4);
+    expect(node.hooks.answered).toHaveBeenCalledOnce();
+    expect(down.sent).toEqual([]);
+  },
+);
 
 test.each([
   [29, false],
@@ -93,11 +95,8 @@ test("decoded fragments are joined in order, and their memory is freed", () => {
   const reassembly = new Reassembly();
   const add = (bytes: number[], isLast: boolean) =>
     reassembly.add(info({ key: "k", value: { bytes: Uint8Array.from(bytes), time: 1 } }).record, isLast)?.value.bytes;
-  expect([add([1, 2], false), add([3], true), add([4], true)]).toEqual([
-    undefined,
-    Uint8Array.of(1, 2, 3),
-    Uint8Array.of(4),
-  ]);
+  expect(add([1, 2], false)).toBeUndefined();
+  expect([add([3], true), add([4], true)]).toEqual([Uint8Array.of(1, 2, 3), Uint8Array.of(4)]);
   expect(reassembly.weight).toBe(0);
 });
 
@@ -141,11 +140,8 @@ test("a leaving node stays so when values arrive, and a closed link is reported 
   const link = client.link();
   for (const _ of [1, 2]) link.hangUp("keepalive timed out");
   client.environment.settle();
-  expect([client.extension.phase, client.hooks.closed!.mock.calls.length, client.extension.links.size]).toEqual([
-    "leaving",
-    1,
-    0,
-  ]);
+  expect([client.extension.phase, client.extension.links.size]).toEqual(["leaving", 0]);
+  expect(client.hooks.closed).toHaveBeenCalledOnce();
 });
 
 test.each([
@@ -166,12 +162,6 @@ test.each([
   expect(client.extension.incompleteBytes - others).toBe(refusals === 0 ? 200 : 0);
 });
 
-test("only the first message after a ping is its answer", () => {
-  const { client, exchange } = setUp();
-  exchange(6);
-  expect(client.hooks.answered).toHaveBeenCalledOnce();
-});
-
 test("a copy that is sent in advance reaches the peer, but not its store", () => {
   const { server, client, exchange } = setUp();
   server.link().sendInAdvance(info({ key: "audit" }));
@@ -183,12 +173,8 @@ test("a copy that is sent in advance reaches the peer, but not its store", () =>
 describe("a client whose server is the test", () => {
   function setUpClient() {
     const { client } = setUp();
-    const receive = (stamps: [number, number][], delta: Info[] = []) => {
-      client.lastDialled.handler.received(
-        makeResponse({ kind: "response-delta", nodeId: 1, stamps: new StampList(stamps), delta }),
-      );
-      client.environment.settle();
-    };
+    const receive = (stamps: [number, number][], delta: Info[] = []) =>
+      client.receive(client.lastDialled, responseFrom(1, delta, new StampList(stamps)));
     return { client, receive };
   }
 

@@ -25,19 +25,11 @@ function setUp(peerFlags: number | null = paces, resend = "ratchet") {
     }),
   };
   const send = (delta = emptyDelta) => {
-    log.push([
-      infosOf(delta, records)
-        .map(({ key }) => key)
-        .join(),
-      sender.takeFlags(delta)?.at(-1)?.[1],
-    ]);
+    const keys = infosOf(delta, records).map(({ key }) => key);
+    log.push([keys.join(), sender.takeFlags(delta)?.at(-1)?.[1]]);
   };
-  const sender = new PacedSender(
-    { store, records, environment, options: { resend } } as never,
-    extension,
-    {} as never,
-    send,
-  );
+  const node = { store, records, environment, options: { resend } };
+  const sender = new PacedSender(node as never, extension, {} as never, send);
   const sent = () => {
     while (isSignalled) {
       isSignalled = false;
@@ -46,10 +38,8 @@ function setUp(peerFlags: number | null = paces, resend = "ratchet") {
     return log.splice(0);
   };
   const write = (keys: string[], size = 1, nodeId = 2) => {
-    store.combineList(
-      keys.map((key) => info({ key, nodeId, value: madeAt(key, "v".repeat(size), ++time) })),
-      2,
-    );
+    const delta = keys.map((key) => info({ key, nodeId, value: madeAt(key, "v".repeat(size), ++time) }));
+    store.combineList(delta, 2);
     const part = sender.firstPart(store.deltaOf(keys.map((key) => store.keyTable.find(key)!.index)));
     if (part !== null) send(part);
     return sent();

@@ -62,17 +62,10 @@ test("P5: what a policy leaves out, or fails at, is decided as shipped", () => {
     throw new Error("broken");
   };
   const { policy, failures } = guarded({ admit: broken, link: () => ({ dueAt: broken }), longestWait: 0 });
-  expect([policy.peers(), policy.admit(admitted), policy.link!({} as LinkFacts).dueAt(info)]).toEqual([
-    [],
-    "accept",
-    7,
-  ]);
-  expect([policy.name, policy.longestWait, policy.keeps, failures]).toEqual([
-    "own",
-    0,
-    undefined,
-    ["broken", "broken"],
-  ]);
+  expect([policy.peers(), policy.admit(admitted)]).toEqual([[], "accept"]);
+  expect(policy.link!({} as LinkFacts).dueAt(info)).toBe(7);
+  expect([policy.name, policy.longestWait, policy.keeps]).toEqual(["own", 0, undefined]);
+  expect(failures).toEqual(["broken", "broken"]);
   expect(guarded({}).policy.link).toBeUndefined();
 });
 

@@ -6,11 +6,8 @@ const policy = fixedPolicy({ dials: ["b:1"], admits: ["c:1", "d:1"] })(undefined
 
 test("a fixed overlay dials and admits exactly its neighbours", () => {
   expect(policy.peers()).toEqual(["b:1"]);
-  expect(["b:1", "c:1", "d:1"].map((address) => policy.admit({ peerId: 2, address }))).toEqual([
-    "reject",
-    "accept",
-    "accept",
-  ]);
+  const answers = ["b:1", "c:1", "d:1"].map((address) => policy.admit({ peerId: 2, address }));
+  expect(answers).toEqual(["reject", "accept", "accept"]);
   expect(policy.limits(1000)).toEqual({ outgoing: 1, incoming: 2 });
 });
 

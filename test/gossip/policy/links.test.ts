@@ -216,8 +216,7 @@ test("P1: the shipped policy announces nothing, and treats a peer that does as a
   const [plain, announced] = [null, "test"].map((name) => {
     const node = new TestNode({ options: current });
     const peer = clientOf(node, 2, name);
-    node.gossip.addInfo("key", new Uint8Array(), 0);
-    node.environment.settle();
+    node.publish("key", new Uint8Array());
     return peer.stream.sent.map(({ kind, stamps, length }) => [kind, stamps.entries(), length]);
   });
   expect(announced).toEqual(plain);

@@ -109,12 +109,7 @@ describe("choosing peers", () => {
     const node = member(regions(12), 7);
     const parent = node.link(2);
     node.silent.add(2);
-    expect([node.peersAfter(1199), node.peersAfter(1), node.peersAfter(299), node.peersAfter(1)]).toEqual([
-      "",
-      "n6",
-      "n6",
-      "n6 n1",
-    ]);
+    expect([1199, 1, 299, 1].map(node.peersAfter)).toEqual(["", "n6", "n6", "n6 n1"]);
     const standIn = node.link(6);
     node.peersAfter(5000);
     expect([node.policy.keeps!(parent), node.policy.keeps!(standIn)]).toEqual([true, true]);
@@ -136,11 +131,7 @@ describe("choosing peers", () => {
 
   test("R3: a node with nobody above it stands in for the root", () => {
     const node = member(regions(2, 2, 1), 2);
-    expect([node.peersAfter(2399), node.peersAfter(1), node.peersAfter(300)]).toEqual([
-      "n1",
-      "n1 n3 n5",
-      "n1 n3 n4 n5",
-    ]);
+    expect([2399, 1, 300].map(node.peersAfter)).toEqual(["n1", "n1 n3 n5", "n1 n3 n4 n5"]);
   });
 
   test("R3: without other regions, a stand-in links to each branch that has not come to it", () => {
@@ -150,13 +141,10 @@ describe("choosing peers", () => {
     ]);
     const node = member(regions(12), 2);
     node.link(4);
-    const before = [node.peersAfter(2400), node.peersAfter(599)];
-    expect([...before, node.peersAfter(1), node.peersAfter(300)]).toEqual(["n1", "n1", "n1 n3 n5", "n1 n3 n10 n5"]);
+    expect([2400, 599, 1, 300].map(node.peersAfter)).toEqual(["n1", "n1", "n1 n3 n5", "n1 n3 n10 n5"]);
     const bridge = node.link(10);
-    expect([0, 60_000].map((time) => node.peersAfter(time) + node.policy.keeps!(bridge))).toEqual([
-      "n1 n5true",
-      "n1 n5true",
-    ]);
+    for (const time of [0, 60_000])
+      expect([node.peersAfter(time), node.policy.keeps!(bridge)]).toEqual(["n1 n5", true]);
   });
 
   test("R3: a root that no other region reaches dials past the children that stay away", () => {
@@ -182,10 +170,8 @@ describe("choosing peers", () => {
     expect(policy.bootstraps()).toBe(false);
     state.hasSentinel = false;
     const spare = link(4);
-    expect(["n1", "n3", "n4", "n5", "unknown"].filter((address) => policy.bootstrapsAt!(address))).toEqual([
-      "n5",
-      "unknown",
-    ]);
+    const addresses = ["n1", "n3", "n4", "n5", "unknown"];
+    expect(addresses.filter((address) => policy.bootstrapsAt!(address))).toEqual(["n5", "unknown"]);
     expect([policy.bootstraps(), link(5) && policy.bootstraps()]).toEqual([true, false]);
     expect([0, 5999, 1].map((time) => peersAfter(time) + policy.keeps!(spare))).toEqual(["true", "true", "false"]);
     state.hasSentinel = true;
@@ -237,12 +223,8 @@ describe("sending", () => {
     const beats = () => policies.map((policy) => policy.heartbeatAt!() / ms - node.state.now);
     expect(beats()).toEqual([Number.POSITIVE_INFINITY, 600, 400]);
     node.peersAfter(200);
-    expect([...policies, policies[2]!].map((policy) => policy.stamps!())).toEqual([
-      "none",
-      "none",
-      "unimplied",
-      "none",
-    ]);
+    expect(policies.map((policy) => policy.stamps!())).toEqual(["none", "none", "unimplied"]);
+    expect(policies[2]!.stamps!()).toBe("none");
     expect(beats()[2]).toBe(400);
   });
 });

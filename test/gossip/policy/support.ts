@@ -42,8 +42,7 @@ export function clientOf(node: TestNode, nodeId: number, policy: string | null =
   return {
     stream,
     send(parts: { stamps?: StampEntries; delta?: Info[] }) {
-      stream.handler.received(request(nodeId, parts));
-      node.environment.settle();
+      node.receive(stream, request(nodeId, parts));
     },
     /** What has come since the last call, without acknowledgements. */
     news() {

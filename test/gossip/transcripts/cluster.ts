@@ -17,7 +17,7 @@ import { ArrivalOrder } from "../../../src/simulation/run-queue.ts";
 import type { Trace } from "../../../src/simulation/trace.ts";
 import { parse } from "../../scenario/support.ts";
 import { BareProcess } from "../../simulation/bare-process.ts";
-import { descriptor } from "../support.ts";
+import { addressOf, descriptor } from "../support.ts";
 
 export interface ClusterOptions {
   readonly seed: string;
@@ -154,12 +154,7 @@ export class Cluster {
   }
 
   #endpointOf(id: number): Endpoint {
-    let endpoint = this.#endpoints.get(id);
-    if (endpoint === undefined) {
-      endpoint = this.#network.attach(id, 0);
-      this.#endpoints.set(id, endpoint);
-    }
-    return endpoint;
+    return this.#endpoints.getOrInsertComputed(id, () => this.#network.attach(id, 0));
   }
 
   #endpointAt(address: string): Endpoint {
@@ -167,8 +162,7 @@ export class Cluster {
   }
 
   #storageOf(id: number): BootstrapStorage {
-    const stores = this.#stores.get(id) ?? new AddressStorage([{ record: null }], this.scheduler);
-    this.#stores.set(id, stores);
+    const stores = this.#stores.getOrInsertComputed(id, () => new AddressStorage([{ record: null }], this.scheduler));
     return {
       read: () => {
         const addresses = stores.read();
@@ -187,8 +181,6 @@ export class Cluster {
     return this.#hosts.values();
   }
 }
-
-const addressOf = (id: number) => `host${id}:26257`;
 
 /** As a scenario's file would have it, so that the same names and units hold and the same mistakes are found. */
 function scenarioWith(overrides: readonly string[]): Scenario {

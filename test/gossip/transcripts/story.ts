@@ -31,25 +31,11 @@ export function replayTranscript(text: string, options: StoryOptions): string {
   return `${told.join("\n")}\n`;
 }
 
-export const commandNames = [
-  "options",
-  "start",
-  "crash",
-  "restart",
-  "dial",
-  "add",
-  "get",
-  "partition",
-  "heal",
-  "wait",
-  "tell",
-  "show",
-] as const;
-
-type CommandName = (typeof commandNames)[number];
+/** The commands that a story knows. */
+export const commandNames = () => Object.keys(new Story("counted").commands);
 
 class Story {
-  readonly #commands: Readonly<Record<CommandName, (words: Words) => void>> = {
+  readonly commands: Readonly<Record<string, (words: Words) => void>> = {
     options: (words) => this.#cluster.configure(words.rest().map(asOverride)),
     start: (words) => this.#start(words),
     crash: (words) => this.#cluster.crash(words.nodes()),
@@ -91,8 +77,8 @@ class Story {
 
   #perform(words: Words): void {
     const name = words.next("a command");
-    if (!Object.hasOwn(this.#commands, name)) throw new Error(`unknown command ${name}`);
-    this.#commands[name as CommandName](words);
+    if (!Object.hasOwn(this.commands, name)) throw new Error(`unknown command ${name}`);
+    this.commands[name]!(words);
   }
 
   #start(words: Words): void {

@@ -42,7 +42,7 @@ test("README.md lists exactly the existing commands", () => {
   const readme = readFileSync(join(folder, "README.md"), "utf8");
   const [, table] = /\n\| command .*\n\|.*\n((?:\|.*\n)*)/.exec(readme)!;
   const named = table!.match(/(?<=^\| `)\w+/gm);
-  expect(new Set(named)).toEqual(new Set(commandNames));
+  expect(new Set(named)).toEqual(new Set(commandNames()));
 });
 
 test("indentation in the previous output does not matter", () => {
