@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { millisecond, NetworkWorld, second } from "./support.ts";
+import { connectedWorld, millisecond, NetworkWorld, second } from "./support.ts";
 
 const latency = 10 * millisecond;
 
@@ -14,8 +14,7 @@ function alone(world: NetworkWorld, from: number, since = 0): number[] {
 }
 
 function connected() {
-  const world = new NetworkWorld({ transport: "grpc" });
-  const [near, far] = world.connected(1, 2);
+  const { world, near, far } = connectedWorld({ transport: "grpc" });
   // Between two heartbeats, with nothing owed.
   world.pass(2 * second);
   return { world, near, far, start: world.scheduler.now };
@@ -144,8 +143,7 @@ describe("pure acknowledgements", () => {
   });
 
   test("without a transport there are none", () => {
-    const world = new NetworkWorld({ transport: "none" });
-    const [near] = world.connected(1, 2);
+    const { world, near } = connectedWorld({ transport: "none" });
     near.stream.send("a", 100);
     world.pass(second);
     world.network.settle();

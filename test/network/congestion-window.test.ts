@@ -75,19 +75,9 @@ test("CUBIC is back at the old window after K seconds, and as far above it after
 });
 
 test("shrinks once for all losses among what is in flight, and again for those after it", () => {
-  const once = flights(7, [["lost", 2.5]]);
-  expect(
-    flights(7, [
-      ["lost", 2.5],
-      ["lost", 2.6],
-    ]),
-  ).toEqual(once);
-  expect(
-    flights(6, [
-      ["lost", 2.5],
-      ["lost", 3.6],
-    ]),
-  ).toEqual([10, 20, 40, 28, 19, 19]);
+  const lossesAt = (...trips: number[]) => trips.map((trip): Event => ["lost", trip]);
+  expect(flights(7, lossesAt(2.5, 2.6))).toEqual(flights(7, lossesAt(2.5)));
+  expect(flights(6, lossesAt(2.5, 3.6))).toEqual([10, 20, 40, 28, 19, 19]);
 });
 
 test("starts again with one segment after a timeout, and doubles up to 0.7 of what it was", () => {

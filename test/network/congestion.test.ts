@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { Random } from "../../src/kernel/random.ts";
 import { directRoute, Links } from "../../src/network/fabric/links.ts";
 import { overheadOf } from "../../src/network/tcp/overhead.ts";
-import { millisecond, NetworkWorld, second, type WorldOptions } from "./support.ts";
+import { connectedWorld, millisecond, NetworkWorld, second, type WorldOptions } from "./support.ts";
 
 const latency = 100 * millisecond;
 const roundTrip = 2 * latency;
@@ -13,21 +13,21 @@ const mebibyte = 1024 * 1024;
 const fullSegment = 1500;
 
 /** Two hosts 100 ms apart, with a congestion window between them. */
-function distant({ loss = 0, ...options }: WorldOptions & { loss?: number } = {}): NetworkWorld {
+function distant({ loss = 0, ...options }: WorldOptions & { loss?: number } = {}): WorldOptions {
   const links = [{ from: 0, to: 1, latency: 0, rate: Number.POSITIVE_INFINITY, loss }];
-  return new NetworkWorld({
+  return {
     sites: [0, 1],
     latency: [1, latency, latency, 1],
     links: loss > 0 ? new Links({ links, route: directRoute(links), loss: 0 }) : undefined,
     congestionFrom: 0,
     isQuiet: true,
     ...options,
-  });
+  };
 }
 
 /** How long a message takes on a fresh connection. */
 function transferTime(bytes: number, options: Parameters<typeof distant>[0] = {}): number {
-  const world = distant(options);
+  const world = new NetworkWorld(distant(options));
   world.dial(1, 2).stream.send("m", bytes);
   world.pass(3600 * second);
   world.network.messages.check();
@@ -87,8 +87,7 @@ test("keeps a link busy that is slower than the window", () => {
 
 test("data that fits into the window is sent as without a window", () => {
   const run = (congestionFrom: number) => {
-    const world = distant({ transport: "grpc", isQuiet: false, congestionFrom });
-    const [near, far] = world.connected(1, 2);
+    const { world, near, far } = connectedWorld(distant({ transport: "grpc", isQuiet: false, congestionFrom }));
     for (let i = 0; i < 50; i++) {
       world.at((3 + i) * second, () => near.stream.send(i, 14_000 - i * 100));
       world.at((3 + i) * second, () => far.stream.send(i, 100));
@@ -103,7 +102,7 @@ test("the window shrinks to its initial size when idle", () => {
   const bytes = 150 * fullSegment;
   /** How long each of two messages takes, the second after a pause. */
   const times = (pause: number) => {
-    const world = distant();
+    const world = new NetworkWorld(distant());
     const near = world.dial(1, 2);
     near.stream.send("first", bytes);
     const again = 4 * roundTrip + pause;
@@ -121,7 +120,7 @@ test("the window shrinks to its initial size when idle", () => {
 test("every message arrives once and in order, despite losses, partitions and limits", { tags: "slow" }, () => {
   for (let seed = 0; seed < 20; seed++) {
     const random = new Random(`order ${seed}`);
-    const world = distant({ loss: 0.1, random, up: 50_000_000, down: 20_000_000 });
+    const world = new NetworkWorld(distant({ loss: 0.1, random, up: 50_000_000, down: 20_000_000 }));
     const near = world.dial(1, 2);
     for (let i = 0; i < 40; i++) {
       world.at(i * 50 * millisecond + second, () => near.stream.send(i, 1 + random.below(60_000)));
@@ -135,8 +134,9 @@ test("every message arrives once and in order, despite losses, partitions and li
 
 test("each byte is counted once, whether a message is sent whole or in parts", () => {
   const run = (congestionFrom: number) => {
-    const world = distant({ transport: "grpc", congestionFrom, counted: { acknowledgements: false } });
-    const [near] = world.connected(1, 2);
+    const { world, near } = connectedWorld(
+      distant({ transport: "grpc", congestionFrom, counted: { acknowledgements: false } }),
+    );
     near.stream.send("m", 200_000);
     world.pass(10 * second);
     return { sent: world.sent, control: world.control };
@@ -146,8 +146,7 @@ test("each byte is counted once, whether a message is sent whole or in parts", (
 
 test("what is sent in parts is acknowledged as often as what is sent whole", () => {
   const acknowledged = (congestionFrom: number) => {
-    const world = distant({ transport: "grpc", congestionFrom });
-    const [near] = world.connected(1, 2);
+    const { world, near } = connectedWorld(distant({ transport: "grpc", congestionFrom }));
     const before = world.bytes("acknowledgements");
     near.stream.send("m", 200_000);
     world.pass(10 * second);
@@ -158,8 +157,7 @@ test("what is sent in parts is acknowledged as often as what is sent whole", () 
 
 test("a connection closes, whether data waits for its window or not", () => {
   for (const bytes of [100, mebibyte]) {
-    const world = distant();
-    const [near, far] = world.connected(1, 2);
+    const { world, near, far } = connectedWorld(distant());
     near.stream.send("m", bytes);
     far.stream.close();
     world.pass(10 * second);

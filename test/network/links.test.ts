@@ -78,14 +78,10 @@ describe("a link with a rate", () => {
 
   test("comes after the host's queue: segments are stored and forwarded, and a slow link delays a faster host", () => {
     const single = row([8 * megabit], { up: 80 * megabit });
-    single.dial(1, 2).stream.send("m", 1000);
-    single.pass(second);
-    expect(single.accepted[0]!.at("m")).toBe(10 * millisecond + 100_000 + 1_000_000);
+    expect(single.arrivalOf(1000)).toBe(10 * millisecond + 100_000 + 1_000_000);
     const several = row([8 * megabit], { up: 80 * megabit });
-    several.dial(1, 2).stream.send("m", 15_000);
-    several.pass(second);
     // The first of ten segments has come after 0.15 ms; from then on the link is busy for 15 ms.
-    expect(several.accepted[0]!.at("m")).toBe(10 * millisecond + 150_000 + 15_000_000);
+    expect(several.arrivalOf(15_000)).toBe(10 * millisecond + 150_000 + 15_000_000);
   });
 });
 
@@ -93,9 +89,7 @@ test("a link without any limit has its own jitter", () => {
   const jitter = () => 3;
   const links: SiteLink[] = [{ from: 0, to: 1, latency: 10 * millisecond, jitter, rate: unlimited, loss: null }];
   const world = row([unlimited], { links: new Links({ links, route: directRoute(links), loss: 0 }) });
-  world.dial(1, 2).stream.send("m", 1);
-  world.pass(second);
-  expect(world.accepted[0]!.at("m")).toBe(30 * millisecond);
+  expect(world.arrivalOf(1)).toBe(30 * millisecond);
 });
 
 describe("a path over several links", () => {
@@ -106,9 +100,7 @@ describe("a path over several links", () => {
     [64, 5],
   ])("%i segments over %i links of the same rate take (n + links - 1) times as long as one", (segments, count) => {
     const world = row(new Array(count).fill(12 * megabit));
-    world.dial(1, count + 1).stream.send("m", segments * 1500);
-    world.pass(second);
-    expect(world.accepted[0]!.at("m")).toBe((10 * count + segments + count - 1) * millisecond);
+    expect(world.arrivalOf(segments * 1500, count + 1)).toBe((10 * count + segments + count - 1) * millisecond);
   });
 
   test.each([
@@ -118,9 +110,7 @@ describe("a path over several links", () => {
     [[12, unlimited / megabit, 6], 20 * 2 + 1],
   ])("the slowest of %j determines the throughput", (rates, milliseconds) => {
     const world = row(rates.map((rate) => rate * megabit));
-    world.dial(1, 4).stream.send("m", 20 * 1500);
-    world.pass(second);
-    expect(world.accepted[0]!.at("m")).toBe((30 + milliseconds) * millisecond);
+    expect(world.arrivalOf(20 * 1500, 4)).toBe((30 + milliseconds) * millisecond);
   });
 
   test("shares queues with other sites only on common links", () => {
@@ -302,7 +292,7 @@ describe("rules that affect packets", () => {
     const count = 4000;
     for (let i = 0; i < count; i++) world.at(i * 600 * second, () => stream.send(i, 100));
     world.pass(count * 600 * second);
-    const again = world.control.filter(({ component }) => component === "retransmitted").length / count;
+    const again = world.retransmissions.length / count;
     const loss = 1 - 0.9 * 0.8;
     expect(Math.abs(again - loss / (1 - loss))).toBeLessThan((5 * Math.sqrt(loss)) / (1 - loss) / Math.sqrt(count));
   });
@@ -327,11 +317,8 @@ describe("rules that affect packets", () => {
     const run = (links: LinkSelector) => {
       const world = new NetworkWorld({ sites: [0, 0, 0, 0] });
       world.network.rules.add(links, { rate: 8 * megabit }).begin();
-      for (const [from, to] of [
-        [1, 3],
-        [2, 4],
-      ] as const) {
-        const { stream } = world.dial(from, to);
+      for (const from of [1, 2]) {
+        const { stream } = world.dial(from, from + 2);
         for (let i = 0; i < 10; i++) stream.send(i, 1000);
       }
       world.pass(second);

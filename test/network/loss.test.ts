@@ -3,7 +3,7 @@ import { Random } from "../../src/kernel/random.ts";
 import { directRoute, Links } from "../../src/network/fabric/links.ts";
 import { between } from "../../src/network/rules/link-selector.ts";
 import { overheadOf } from "../../src/network/tcp/overhead.ts";
-import { millisecond, NetworkWorld, second, type WorldOptions } from "./support.ts";
+import { type End, millisecond, NetworkWorld, second, type WorldOptions } from "./support.ts";
 
 const unlimited = Number.POSITIVE_INFINITY;
 const grpc = overheadOf({ kind: "grpc" });
@@ -32,8 +32,16 @@ function delays(loss: number, count: number): { delays: number[]; sentAgain: num
   const { heard } = world.accepted[0]!;
   return {
     delays: heard.map(({ time }, i) => time - i * 600 * second),
-    sentAgain: world.control.filter(({ component }) => component === "retransmitted").length,
+    sentAgain: world.retransmissions.length,
   };
+}
+
+/** Two connected hosts, and a rule, yet to begin, that loses all that one of them sends. */
+function beforeStorm(sender: 1 | 2, options: WorldOptions) {
+  const world = new NetworkWorld(options);
+  const storm = world.network.rules.add(between([sender], [3 - sender], true), { loss: 1 });
+  const [near, far] = world.connected(1, 2);
+  return { world, storm, near, far };
 }
 
 /** Bounds are 5 standard errors. */
@@ -76,9 +84,7 @@ describe("a single segment", () => {
     const world = lossy(1, 0, { isQuiet: true });
     world.dial(1, 2).stream.send("m", 100);
     world.pass(500 * second);
-    const times = world.control
-      .filter(({ component }) => component === "retransmitted")
-      .map(({ time }) => time / second);
+    const times = world.retransmissions.map(({ time }) => time / second);
     // The time since the first attempt doubles with each retry, up to 239.36 s.
     const doubled = Array.from({ length: 11 }, (_, n) => (timeout * 2 ** n) / second);
     expect(times).toEqual([...doubled, 359.36, 479.36]);
@@ -97,17 +103,14 @@ describe("a single segment", () => {
 
 describe("segments after a lost one", () => {
   /** The first message is lost, once, and nothing else. */
-  function firstLost(
-    send: (world: NetworkWorld, stream: ReturnType<NetworkWorld["dial"]>["stream"]) => void,
-    options: WorldOptions = {},
-  ) {
+  function firstLost(send: (world: NetworkWorld, stream: End["stream"]) => void, options: WorldOptions = {}) {
     const seeds = Array.from({ length: 400 }, (_, index) => index);
     for (const seed of seeds) {
       const world = lossy(0.2, 0, { random: new Random(`loss ${seed}`), ...options });
       const near = world.dial(1, 2);
       send(world, near.stream);
       world.pass(10 * second);
-      const sentAgain = world.control.filter(({ component }) => component === "retransmitted");
+      const sentAgain = world.retransmissions;
       const { heard } = world.accepted[0]!;
       if (sentAgain.length === 1 && sentAgain[0]!.bytes === 100) return { heard, sentAgain: sentAgain[0]!.time };
     }
@@ -146,7 +149,7 @@ describe("segments after a lost one", () => {
     [7, 10],
     [8, 30],
   ])("leave 0.7 of the initial window, so that %i segments take %i ms", (segments, milliseconds) => {
-    const later = (world: NetworkWorld, stream: ReturnType<NetworkWorld["dial"]>["stream"]) => {
+    const later = (world: NetworkWorld, stream: End["stream"]) => {
       stream.send("first", 100);
       world.at(millisecond, () => stream.send("second", 99));
       world.at(second, () => stream.send("long", segments * 1500));
@@ -161,9 +164,7 @@ describe("segments after a lost one", () => {
     // The probe is lost too. The two retransmissions grow the window from one segment to at most three.
     ["a timeout, which restarts slow start", 100, 42 + 233.75 + 30, 30],
   ])("that are lost too wait for %s", (_, outage, repaired, later) => {
-    const world = new NetworkWorld({ isQuiet: true, congestionFrom: 0 });
-    const storm = world.network.rules.add(between([1], [2], true), { loss: 1 });
-    const [near, far] = world.connected(1, 2);
+    const { world, storm, near, far } = beforeStorm(1, { isQuiet: true, congestionFrom: 0 });
     storm.begin();
     for (const word of ["a", "b"]) near.stream.send(word, 1500);
     world.at(2 * second + outage * millisecond, () => storm.end());
@@ -275,9 +276,7 @@ describe("handshakes", () => {
 describe("a lost reset is followed by another one", () => {
   /** Host 2 dies at 2 s while nothing gets through from it; from 2.5 s on all does. */
   const halfOpen = (options: WorldOptions = {}) => {
-    const world = new NetworkWorld({ transport: "grpc", ...options });
-    const storm = world.network.rules.add(between([2], [1], true), { loss: 1 });
-    const [near] = world.connected(1, 2);
+    const { world, storm, near } = beforeStorm(2, { transport: "grpc", ...options });
     storm.begin();
     world.hosts[1]!.crash();
     world.pass(0.5 * second);
@@ -301,9 +300,7 @@ describe("a lost reset is followed by another one", () => {
   });
 
   test("and a message that is sent while resets are lost finds out later", () => {
-    const world = new NetworkWorld({ transport: "grpc", isQuiet: true });
-    const storm = world.network.rules.add(between([2], [1], true), { loss: 1 });
-    const [near] = world.connected(1, 2);
+    const { world, storm, near } = beforeStorm(2, { transport: "grpc", isQuiet: true });
     storm.begin();
     world.hosts[1]!.crash();
     near.stream.send("to nobody", 100);
@@ -317,16 +314,12 @@ describe("a lost reset is followed by another one", () => {
 
 describe("heartbeats", () => {
   test("also wait for a missing segment, and a long wait ends the connection", () => {
-    const world = new NetworkWorld({ transport: "grpc" });
-    const storm = world.network.rules.add(between([1], [2], true), { loss: 1 });
-    const [near, far] = world.connected(1, 2);
+    const { world, storm, near, far } = beforeStorm(1, { transport: "grpc" });
     // Up since 0.04 s: heartbeats leave at 3.04 s, 6.04 s, 9.04 s.
     world.pass(1.5 * second);
     storm.begin();
     near.stream.send("lost", 100);
-    world.at(11 * second, () => {
-      storm.end();
-    });
+    world.at(11 * second, () => storm.end());
     world.pass(4.7 * second);
     // Sent at 3.5 s and again after 0.23, 0.47, 0.94, 1.87, 3.74, 7.48 s, always in vain: the heartbeat of 3.04 s was the last heard.
     world.pass(20 * second);
@@ -374,7 +367,7 @@ test("a rule duplicates its share of segments: the message arrives once, the cop
     return world;
   };
   const world = run(0.25);
-  const copies = world.control.filter(({ component }) => component === "retransmitted").length;
+  const copies = world.retransmissions.length;
   expect(Math.abs(copies - count / 4)).toBeLessThan(5 * Math.sqrt((count * 3) / 16));
   const added = world.bytes("acknowledgements", 2) - run(0).bytes("acknowledgements", 2);
   // The acknowledgement of a copy covers one that was still pending: during the handshake.
@@ -392,17 +385,15 @@ test("copies take up the receiver's line", () => {
 });
 
 test("a message is dropped once, although its retransmission arrives when both hosts are gone", () => {
-  const world = new NetworkWorld({ transport: "grpc" });
-  const loss = world.network.rules.add(between([1], [2], true), { loss: 1 });
-  const [near] = world.connected(1, 2);
+  const { world, storm, near } = beforeStorm(1, { transport: "grpc" });
   const { now } = world.scheduler;
-  loss.begin();
+  storm.begin();
   near.stream.send("lost twice", 100);
   // It leaves again after 220 ms.
   world.at(now + 50 * millisecond, () => near.stream.send("behind it", 100));
   world.at(now + 271 * millisecond, () => world.hosts[0]!.crash());
   world.at(now + 272 * millisecond, () => world.hosts[1]!.crash());
-  world.at(now + 273 * millisecond, () => loss.end());
+  world.at(now + 273 * millisecond, () => storm.end());
   world.pass(second);
   const { sent, delivered, dropped, inFlight } = world.network.messages;
   expect({ sent, delivered, dropped, inFlight }).toEqual({ sent: 3, delivered: 1, dropped: 2, inFlight: 0 });

@@ -6,31 +6,29 @@ import { overheadOf } from "../../src/network/tcp/overhead.ts";
 import { TimedBytes } from "../../src/network/tcp/timed-bytes.ts";
 import { jitterOf } from "../../src/simulation/jitter.ts";
 import fc from "../property.ts";
-import { millisecond, NetworkWorld, second } from "./support.ts";
+import { connectedWorld, millisecond, NetworkWorld, second } from "./support.ts";
 
 const grpc = overheadOf({ kind: "grpc" });
 
 describe("latency", () => {
   const latency = [1, 10, 20, 11, 2, 30, 21, 31, 3].map((ms) => ms * millisecond);
 
-  test("is the one-way mean of its direction, also inside a site", () => {
-    for (const [from, to] of [
-      [0, 1],
-      [1, 0],
-      [0, 2],
-      [2, 1],
-      [0, 0],
-    ] as const) {
-      const world = new NetworkWorld({ sites: [from, to], latency });
-      const near = world.dial(1, 2);
-      near.stream.send("there", 100);
-      world.pass(0.5 * second);
-      const far = world.accepted[0]!;
-      expect(far.heard).toEqual([{ what: "there", time: latency[from * 3 + to] }]);
-      far.stream.send("back", 100);
-      world.pass(second);
-      expect(near.at("back") - 0.5 * second).toBe(latency[to * 3 + from]);
-    }
+  test.each([
+    [0, 1],
+    [1, 0],
+    [0, 2],
+    [2, 1],
+    [0, 0],
+  ])("is the one-way mean of its direction, also inside a site: %i to %i", (from, to) => {
+    const world = new NetworkWorld({ sites: [from, to], latency });
+    const near = world.dial(1, 2);
+    near.stream.send("there", 100);
+    world.pass(0.5 * second);
+    const far = world.accepted[0]!;
+    expect(far.heard).toEqual([{ what: "there", time: latency[from * 3 + to] }]);
+    far.stream.send("back", 100);
+    world.pass(second);
+    expect(near.at("back") - 0.5 * second).toBe(latency[to * 3 + from]);
   });
 
   test("from a host to itself is that of the loopback, which does not use the access link", () => {
@@ -84,11 +82,11 @@ describe("latency", () => {
 describe("bandwidth", () => {
   const megabit = 1_000_000;
 
-  test("a message occupies the sender's link for as long as its bytes take", () => {
-    const world = new NetworkWorld({ up: 8 * megabit });
-    world.dial(1, 2).stream.send("m", 1000);
-    world.pass(second);
-    expect(world.accepted[0]!.at("m")).toBe(10 * millisecond + millisecond);
+  test.each([
+    ["a message occupies the sender's link for as long as its bytes take", { up: 8 * megabit }],
+    ["equal links on both sides delay a message once, not twice", { up: 8 * megabit, down: 8 * megabit }],
+  ])("%s", (_, rates) => {
+    expect(new NetworkWorld(rates).arrivalOf(1000)).toBe(11 * millisecond);
   });
 
   test("two connections of a host share its link", () => {
@@ -112,19 +110,10 @@ describe("bandwidth", () => {
     expect(all.map((time) => time / millisecond)).toEqual(Array.from({ length: 20 }, (_, i) => 11 + i));
   });
 
-  test("equal links on both sides delay a message once, not twice", () => {
-    const world = new NetworkWorld({ up: 8 * megabit, down: 8 * megabit });
-    world.dial(1, 2).stream.send("m", 1000);
-    world.pass(second);
-    expect(world.accepted[0]!.at("m")).toBe(11 * millisecond);
-  });
-
   // Defect: HostQueue.receive takes an idle card to have taken the bits in while they came, which holds only when it is no slower than the sender's.
   test("a slower receiver determines the time of a single message", () => {
     const world = new NetworkWorld({ up: 800 * megabit, down: 8 * megabit });
-    world.dial(1, 2).stream.send("m", 1000);
-    world.pass(second);
-    expect(world.accepted[0]!.at("m")).toBeGreaterThanOrEqual(11 * millisecond);
+    expect(world.arrivalOf(1000)).toBeGreaterThanOrEqual(11 * millisecond);
   });
 
   test("without limits, nothing waits", () => {
@@ -234,8 +223,7 @@ describe("handshakes", () => {
 
 describe("streams", () => {
   test("a graceful close arrives after all earlier messages", () => {
-    const world = new NetworkWorld({ transport: "grpc" });
-    const [near, far] = world.connected(1, 2);
+    const { world, near, far } = connectedWorld({ transport: "grpc" });
     near.stream.send("a", 10);
     near.stream.send("b", 10);
     near.stream.close();
@@ -248,8 +236,7 @@ describe("streams", () => {
   });
 
   test("the server's reason reaches the client, and other streams of the connection stay open", () => {
-    const world = new NetworkWorld({ transport: "grpc" });
-    const [near, far] = world.connected(1, 2);
+    const { world, near, far } = connectedWorld({ transport: "grpc" });
     const [other, farther] = world.connected(1, 2);
     far.stream.close("full");
     world.pass(second);
@@ -283,8 +270,7 @@ test.each([
   ["resume", 1],
   ["crash", 0],
 ] as const)("a look for silence that a pause has put off sets the next after a %s: %i", (end, timers) => {
-  const world = new NetworkWorld({ transport: "grpc" });
-  const [, far] = world.connected(1, 2);
+  const { world, far } = connectedWorld({ transport: "grpc" });
   // The first look is due after 6 s, and finds the heartbeat of 3 s.
   world.at(5.9 * second, () => world.hosts[1]!.pause());
   world.scheduler.run(6.5 * second);
@@ -342,8 +328,7 @@ describe("write quota", () => {
   });
 
   test("data held back by a partition counts until it has been sent", () => {
-    const world = new NetworkWorld({ transport: "grpc", writeQuota: 1500 });
-    const [near] = world.connected(1, 2);
+    const { world, near } = connectedWorld({ transport: "grpc", writeQuota: 1500 });
     const heal = world.cut([1], [2]);
     near.stream.send("a", 1000);
     expect(near.stream.writable).toBe(true);
@@ -365,22 +350,13 @@ describe("write quota", () => {
 describe("partitions", () => {
   test("separate the sides in both directions; a host on no side reaches all", () => {
     const cut = across([[1, 2], [3], [4]]);
-    const passes = (from: number, to: number) => !cut.includes(from, to);
-    expect([passes(1, 2), passes(1, 3), passes(3, 1), passes(3, 4), passes(5, 1), passes(4, 5), passes(3, 3)]).toEqual([
-      true,
-      false,
-      false,
-      false,
-      true,
-      true,
-      true,
-    ]);
+    expect([cut.includes(1, 3), cut.includes(3, 1), cut.includes(3, 4)]).toEqual([true, true, true]);
+    expect([cut.includes(1, 2), cut.includes(3, 3)]).toEqual([false, false]);
+    expect([cut.includes(5, 1), cut.includes(4, 5)]).toEqual([false, false]);
   });
 
   test("when short, keep streams open: messages are retransmitted (0.23, 0.47, 0.94, 1.87 s) and arrive in order", () => {
-    const world = new NetworkWorld({ transport: "grpc" });
-    const [near, far] = world.connected(1, 2);
-    const start = world.scheduler.now;
+    const { world, near, far, start } = connectedWorld({ transport: "grpc" });
     const heal = world.cut([1], [2]);
     near.stream.send("a", 100);
     world.at(start + 0.1 * second, () => near.stream.send("b", 100));
@@ -413,16 +389,14 @@ describe("partitions", () => {
   });
 
   test("heartbeats keep an idle connection alive", () => {
-    const world = new NetworkWorld({ transport: "grpc" });
-    const [near] = world.connected(1, 2);
+    const { world, near } = connectedWorld({ transport: "grpc" });
     world.pass(1000 * second);
     expect(near.words).toEqual([]);
     expect(near.stream.isOpen).toBe(true);
   });
 
   test("let packets arrive that are already under way, but none that are sent later", () => {
-    const world = new NetworkWorld({ transport: "grpc" });
-    const [near, far] = world.connected(1, 2);
+    const { world, near, far } = connectedWorld({ transport: "grpc" });
     near.stream.send("before", 10);
     world.cut([1], [2]);
     near.stream.send("in", 10);
@@ -445,8 +419,7 @@ describe("crashes", () => {
   });
 
   test("are noticed only by silence behind a partition", () => {
-    const world = new NetworkWorld({ transport: "grpc" });
-    const [near] = world.connected(1, 2);
+    const { world, near } = connectedWorld({ transport: "grpc" });
     world.cut([1], [2]);
     world.hosts[1]!.crash();
     world.pass(20 * second);
@@ -454,8 +427,7 @@ describe("crashes", () => {
   });
 
   test("reset old streams when the host is back, and new ones open", () => {
-    const world = new NetworkWorld({ transport: "grpc" });
-    const [near] = world.connected(1, 2);
+    const { world, near } = connectedWorld({ transport: "grpc" });
     const heal = world.cut([1], [2]);
     world.hosts[1]!.crash();
     world.listen(2);
@@ -506,9 +478,7 @@ describe("bytes", () => {
   });
 
   test("the reported bytes add up to the time on the sender's link", () => {
-    const world = new NetworkWorld({ transport: "grpc", up: 8_000_000 });
-    const [near, far] = world.connected(1, 2);
-    const start = world.scheduler.now;
+    const { world, near, far, start } = connectedWorld({ transport: "grpc", up: 8_000_000 });
     const before = world.sent.length;
     for (let i = 0; i < 50; i++) near.stream.send(i, 1000 + 37 * i);
     world.pass(0.9 * second);
@@ -533,8 +503,7 @@ describe("bytes", () => {
 });
 
 test("a host can dial again after its connection has died of silence", () => {
-  const world = new NetworkWorld({ transport: "grpc" });
-  const [near] = world.connected(1, 2);
+  const { world, near } = connectedWorld({ transport: "grpc" });
   const heal = world.cut([1], [2]);
   world.pass(20 * second);
   expect(near.words).toHaveLength(1);
@@ -547,9 +516,7 @@ test("a host can dial again after its connection has died of silence", () => {
 });
 
 test("a paused process learns only when it resumes that it may send again", () => {
-  const world = new NetworkWorld({ up: 8_000_000, writeQuota: 1000 });
-  const [near] = world.connected(1, 2);
-  const start = world.scheduler.now;
+  const { world, near, start } = connectedWorld({ up: 8_000_000, writeQuota: 1000 });
   near.stream.send("m", 100_000);
   let free = Number.NaN;
   near.stream.whenWritable(() => {
@@ -563,8 +530,7 @@ test("a paused process learns only when it resumes that it may send again", () =
 });
 
 test("what reaches a stream that its receiver has closed is dropped", () => {
-  const world = new NetworkWorld();
-  const [near, far] = world.connected(1, 2);
+  const { world, near, far } = connectedWorld();
   const before = { ...world.network.messages };
   near.stream.close();
   far.stream.send("too late", 1);
@@ -575,8 +541,7 @@ test("what reaches a stream that its receiver has closed is dropped", () => {
 
 test("the end of a stream does not overtake a message that is being taken in", () => {
   // A byte takes a microsecond.
-  const world = new NetworkWorld({ down: 8e6 });
-  const [near, far] = world.connected(1, 2);
+  const { world, near, far } = connectedWorld({ down: 8e6 });
   near.stream.send("message", 1000);
   // It costs no bytes, and comes at the moment at which the message is complete.
   world.at(world.scheduler.now + millisecond, () => near.stream.close());

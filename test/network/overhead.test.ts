@@ -2,12 +2,11 @@ import { compressSync } from "snappy";
 import { describe, expect, test } from "vitest";
 import { bareTcp, type Counted, overheadOf } from "../../src/network/tcp/overhead.ts";
 import { framedSnappyLength } from "../../src/node/compression/framed-length.ts";
-import { NetworkWorld, second } from "./support.ts";
+import { connectedWorld, NetworkWorld, second } from "./support.ts";
 
 /** Bytes by component of one conversation; what is counted cannot be felt. */
 function conversation(kind: Counted["kind"], counted: Omit<Counted, "kind"> = {}) {
-  const world = new NetworkWorld({ transport: kind, counted });
-  const [near, far] = world.connected(1, 2);
+  const { world, near, far } = connectedWorld({ transport: kind, counted });
   near.stream.send("question", 3000);
   world.pass(second);
   far.stream.send("answer", 200);

@@ -145,6 +145,18 @@ export class NetworkWorld {
     return [near, far];
   }
 
+  /** Sends one message from host 1 over a new stream, and returns when it arrives, within a second. */
+  arrivalOf(bytes: number, to = 2): number {
+    this.dial(1, to).stream.send("m", bytes);
+    this.pass(second);
+    return this.accepted[0]!.at("m");
+  }
+
+  /** What has been sent again. */
+  get retransmissions(): NetworkWorld["control"] {
+    return this.control.filter(({ component }) => component === "retransmitted");
+  }
+
   at(time: number, action: () => void): void {
     this.scheduler.scheduleAt(time, action);
   }
@@ -165,4 +177,11 @@ export class NetworkWorld {
       .filter((one) => one.component === component && (from === undefined || one.from === from))
       .reduce((sum, { bytes }) => sum + bytes, 0);
   }
+}
+
+/** A world in which host 1 has a stream to host 2, with its two ends. `start` is the present moment. */
+export function connectedWorld(options: WorldOptions = {}) {
+  const world = new NetworkWorld(options);
+  const [near, far] = world.connected(1, 2);
+  return { world, near, far, start: world.scheduler.now };
 }

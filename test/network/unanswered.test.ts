@@ -3,15 +3,14 @@ import { between } from "../../src/network/rules/link-selector.ts";
 import { RoundTripEstimate } from "../../src/network/tcp/round-trip-estimate.ts";
 import { udpHeadersOf } from "../../src/network/udp/headers.ts";
 import { receiveBuffer, socketMemoryOf } from "../../src/network/udp/receive-buffer.ts";
-import { millisecond, NetworkWorld, second } from "./support.ts";
+import { connectedWorld, millisecond, NetworkWorld, second } from "./support.ts";
 
 // On Linux 7.3, three such small writes arrived, and the others 3.5 s after the first.
 test.each([
   ["the first timeout", 100, 3],
   ["its window is full", 6000, 2],
 ])("without acknowledgements, a sender goes on until %s, and resumes after the heal", (_, bytes, count) => {
-  const world = new NetworkWorld({ isQuiet: true });
-  const [near, far] = world.connected(1, 2);
+  const { world, near, far } = connectedWorld({ isQuiet: true });
   const rule = world.network.rules.add(between([2], [1], true), { drop: true });
   rule.begin();
   for (let index = 0; index < 20; index++) {
