@@ -10,6 +10,7 @@ import {
   quantileFactor,
 } from "../../src/kernel/distributions.ts";
 import { Random } from "../../src/kernel/random.ts";
+import { mean } from "../../src/kernel/sum.ts";
 import fc from "../property.ts";
 
 const count = 40_000;
@@ -17,10 +18,13 @@ const drawn = (label: string, draw: (random: Random) => number) => {
   const random = new Random(label);
   return Array.from({ length: count }, () => draw(random)).sort((a, b) => a - b);
 };
-const mean = (numbers: readonly number[]) => numbers.reduce((sum, number) => sum + number, 0) / numbers.length;
 /** Share of the sorted numbers below a bound, in standard errors from what it should be. */
 const deviation = (numbers: readonly number[], bound: number, share: number) =>
   Math.abs(numbers.filter((number) => number < bound).length - share * count) / Math.sqrt(count * share * (1 - share));
+
+/** Mean of what was drawn, in standard errors from 1. */
+const fromOne = (factors: readonly number[], variance: number) =>
+  (Math.abs(mean(factors) - 1) * Math.sqrt(count)) / Math.sqrt(variance);
 
 /** Quantiles of the standard normal distribution. */
 const quantiles = [
@@ -53,7 +57,7 @@ describe.each([0.05, 0.3, 1])("log-normal factor, sigma %d", (sigma) => {
 
   test("has mean 1", () => {
     const variance = Math.exp(sigma * sigma) - 1;
-    expect((Math.abs(mean(factors()) - 1) * Math.sqrt(count)) / Math.sqrt(variance)).toBeLessThan(bound);
+    expect(fromOne(factors(), variance)).toBeLessThan(bound);
   });
 
   test.each(quantiles)("normal quantile %d has share %d", (quantile, share) => {
@@ -79,24 +83,14 @@ describe("jitter factor", () => {
     );
   });
 
+  test.each([0.1, 0.5, 1])("has mean 1 (width %d)", (width) => {
+    const factors = drawn("uniform", (random) => jitterFactor(random, width));
+    expect(fromOne(factors, (width * width) / 3)).toBeLessThan(bound);
+  });
+
   test.each([0.1, 0.25, 0.5, 0.9])("share %d lies below its place", (share) => {
     const factors = drawn("jitter", (random) => jitterFactor(random, 0.25));
     expect(deviation(factors, 0.75 + 0.5 * share, share)).toBeLessThan(bound);
-  });
-});
-
-/** Mean of what was drawn, in standard errors from 1. */
-const fromOne = (factors: readonly number[], variance: number) =>
-  (Math.abs(mean(factors) - 1) * Math.sqrt(count)) / Math.sqrt(variance);
-
-describe("jitter factor, over its whole width", () => {
-  test.each([0.1, 0.5, 1])("has mean 1 (width %d)", (width) => {
-    expect(
-      fromOne(
-        drawn("uniform", (random) => jitterFactor(random, width)),
-        (width * width) / 3,
-      ),
-    ).toBeLessThan(bound);
   });
 });
 

@@ -68,7 +68,10 @@ class Pair {
   }
 }
 
-type Operation = (pair: Pair) => void;
+/** An operation for each value that is drawn. */
+function operationOf<Value>(values: fc.Arbitrary<Value>, operate: (pair: Pair, value: Value) => void) {
+  return values.map((value) => (pair: Pair) => operate(pair, value));
+}
 
 /** From nothing to a hundred days, all magnitudes alike. */
 const delay = fc
@@ -76,54 +79,34 @@ const delay = fc
   .map(([bits, factor]) => (bits === 0 ? 0 : Math.floor(factor * 2 ** bits)));
 const soon = fc.integer({ min: 0, max: 5 });
 
-const push = fc.oneof(delay, soon).map(
-  (after): Operation =>
-    (pair) =>
-      pair.push(pair.now + after),
-);
+const push = operationOf(fc.oneof(delay, soon), (pair, after) => pair.push(pair.now + after));
 
+const border = fc.record({
+  level: fc.integer({ min: 1, max: 5 }),
+  slots: fc.integer({ min: 1, max: 2 }),
+  off: fc.constantFrom(-1, 0, 1),
+});
 /** At the next border of a slot of that level, a nanosecond before it or after. */
-const pushAtBorder = fc
-  .record({
-    level: fc.integer({ min: 1, max: 5 }),
-    slots: fc.integer({ min: 1, max: 2 }),
-    off: fc.constantFrom(-1, 0, 1),
-  })
-  .map(
-    ({ level, slots, off }): Operation =>
-      (pair) => {
-        const width = widths[level]!;
-        pair.push((Math.floor(pair.now / width) + slots) * width + off);
-      },
-  );
+const pushAtBorder = operationOf(border, (pair, { level, slots, off }) => {
+  const width = widths[level]!;
+  pair.push((Math.floor(pair.now / width) + slots) * width + off);
+});
 
+const crowd = fc.record({ count: fc.integer({ min: 20, max: 300 }), within: delay, seed: fc.nat() });
 /** Enough of them for a slot to be spread, even after it was sorted. */
-const pushMany = fc.record({ count: fc.integer({ min: 20, max: 300 }), within: delay, seed: fc.nat() }).map(
-  ({ count, within, seed }): Operation =>
-    (pair) => {
-      for (let i = 0; i < count; i++) pair.push(pair.now + ((seed + i * 7919) % (within + 1)));
-    },
-);
+const pushMany = operationOf(crowd, (pair, { count, within, seed }) => {
+  for (let i = 0; i < count; i++) pair.push(pair.now + ((seed + i * 7919) % (within + 1)));
+});
 
 const pop = fc.constant((pair: Pair) => void pair.pop(Number.POSITIVE_INFINITY));
-const popUntil = delay.map(
-  (after): Operation =>
-    (pair) =>
-      void pair.pop(pair.now + after),
-);
-const peek = delay.map(
-  (after): Operation =>
-    (pair) => {
-      const next = pair.list.waiting[0]?.time ?? Number.POSITIVE_INFINITY;
-      expect(pair.queue.peek(pair.now + after)).toBe(next <= pair.now + after ? next : null);
-    },
-);
-const popMany = fc.integer({ min: 2, max: 200 }).map(
-  (count): Operation =>
-    (pair) => {
-      for (let i = 0; i < count; i++) pair.pop(Number.POSITIVE_INFINITY);
-    },
-);
+const popUntil = operationOf(delay, (pair, after) => pair.pop(pair.now + after));
+const peek = operationOf(delay, (pair, after) => {
+  const next = pair.list.waiting[0]?.time ?? Number.POSITIVE_INFINITY;
+  expect(pair.queue.peek(pair.now + after)).toBe(next <= pair.now + after ? next : null);
+});
+const popMany = operationOf(fc.integer({ min: 2, max: 200 }), (pair, count) => {
+  for (let i = 0; i < count; i++) pair.pop(Number.POSITIVE_INFINITY);
+});
 
 const operation = fc.oneof(
   { weight: 8, arbitrary: push },

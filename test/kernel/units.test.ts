@@ -23,11 +23,61 @@ import fc from "../property.ts";
 
 describe("parsing", () => {
   test.each([
-    ["-250 ms", -250_000_000],
-    ["250 ms", 250_000_000],
-    ["-1 h", -3_600_000_000_000],
-  ])("offset %s", (text, nanoseconds) => {
-    expect(parseOffset(text)).toBe(nanoseconds);
+    [parseOffset, "-250 ms", -250_000_000],
+    [parseOffset, "250 ms", 250_000_000],
+    [parseOffset, "-1 h", -3_600_000_000_000],
+    [parseFactor, "x10", 10],
+    [parseFactor, "×2.5", 2.5],
+    [parseFactor, "x .5", 0.5],
+    [parseDuration, "0 s", 0],
+    [parseDuration, "7 ns", 7],
+    [parseDuration, "30 us", 30_000],
+    [parseDuration, "30 µs", 30_000],
+    [parseDuration, "30 μs", 30_000],
+    [parseDuration, "0.5 ms", 500_000],
+    [parseDuration, "60 s", 60_000_000_000],
+    [parseDuration, "60s", 60_000_000_000],
+    [parseDuration, " 1.5 s ", 1_500_000_000],
+    [parseDuration, "1e3 ms", 1_000_000_000],
+    [parseDuration, ".25 s", 250_000_000],
+    [parseDuration, "2. s", 2_000_000_000],
+    [parseDuration, "2 min", 120_000_000_000],
+    [parseDuration, "1 h", 3_600_000_000_000],
+    [parseDuration, "2 d", 172_800_000_000_000],
+    [parseDuration, "1.4 ns", 1],
+    [parseDuration, "1.6 ns", 2],
+    [parseSpeed, "200 km/ms", 200_000_000],
+    [parseSpeed, "299792.458 km/s", 299_792_458],
+    [parseSize, "0 B", 0],
+    [parseSize, "850 B", 850],
+    [parseSize, "1.1 kB", 1100],
+    [parseSize, "64 KiB", 65_536],
+    [parseSize, "1 MB", 1_000_000],
+    [parseSize, "1.5 MiB", 1_572_864],
+    [parseSize, "2 GB", 2_000_000_000],
+    [parseSize, "1 GiB", 1_073_741_824],
+    [parseRate, "9 bit/s", 9],
+    [parseRate, "56 kbit/s", 56_000],
+    [parseRate, "10 Mbit/s", 10_000_000],
+    [parseRate, "1 Gbit/s", 1_000_000_000],
+    [parseRate, "1 B/s", 8],
+    [parseRate, "1 kB/s", 8000],
+    [parseRate, "1 KiB/s", 8192],
+    [parseRate, "125 MB/s", 1_000_000_000],
+    [parseRate, "1 MiB/s", 8_388_608],
+    [parseRate, "1 GB/s", 8_000_000_000],
+    [parseByteRate, "3 KiB/s", 3072],
+    [parseByteRate, "1 kB/s", 1000],
+    [parseByteRate, "8 bit/s", 1],
+    [parseByteRate, "0 B/s", 0],
+    [parseFraction, "0 %", 0],
+    [parseFraction, "1.4 %", 0.014],
+    [parseFraction, "7 %", 0.07],
+    [parseFraction, "10%", 0.1],
+    [parseFraction, "250 %", 2.5],
+    [parseFraction, "1e-7 %", 1e-9],
+  ])("%o reads %j", (parse, text, value) => {
+    expect(parse(text)).toBe(value);
   });
 
   test.each([
@@ -47,107 +97,10 @@ describe("parsing", () => {
     expect(parseShareRate(text)).toBeCloseTo(rate, 24);
   });
 
-  test.each([
-    ["x10", 10],
-    ["×2.5", 2.5],
-    ["x .5", 0.5],
-  ])("factor %s", (text, factor) => {
-    expect(parseFactor(text)).toBe(factor);
-  });
-
-  test.each([
-    [() => parseFactor("10"), 'expected a factor such as "x10", found "10"; did you mean "x10"?'],
-    [() => parsePpm("5 %"), 'expected a ratio such as "50 ppm", found the unknown unit "%"; known: ppm'],
-    [
-      () => parseOffset("5"),
-      'expected a duration with its unit such as "-250 ms", found "5"; did you mean "5 ms" or "5 s"?',
-    ],
-    [() => parseShareRate("-5 %/s"), 'expected a rate such as "5 %/min", found the negative "-5 %/s"'],
-  ])("mistake %#", (parse, message) => {
-    expect(parse).toThrow(new QuantityError(message));
-  });
-
-  test.each([
-    ["0 s", 0],
-    ["7 ns", 7],
-    ["30 us", 30_000],
-    ["30 µs", 30_000],
-    ["30 μs", 30_000],
-    ["0.5 ms", 500_000],
-    ["60 s", 60_000_000_000],
-    ["60s", 60_000_000_000],
-    [" 1.5 s ", 1_500_000_000],
-    ["1e3 ms", 1_000_000_000],
-    [".25 s", 250_000_000],
-    ["2. s", 2_000_000_000],
-    ["2 min", 120_000_000_000],
-    ["1 h", 3_600_000_000_000],
-    ["2 d", 172_800_000_000_000],
-    ["1.4 ns", 1],
-    ["1.6 ns", 2],
-  ])("duration %s", (text, nanoseconds) => {
-    expect(parseDuration(text)).toBe(nanoseconds);
-  });
-
-  test.each([
-    ["200 km/ms", 200_000_000],
-    ["299792.458 km/s", 299_792_458],
-  ])("speed %s", (text, metresPerSecond) => {
-    expect(parseSpeed(text)).toBe(metresPerSecond);
-  });
-
   test("a rate in another unit", () => {
     expect(() => parseSpeed("60 mph")).toThrow(
       'expected a speed with its unit such as "200 km/ms", found the unknown unit "mph"; known: km/s, km/ms',
     );
-  });
-
-  test.each([
-    ["0 B", 0],
-    ["850 B", 850],
-    ["1.1 kB", 1100],
-    ["64 KiB", 65_536],
-    ["1 MB", 1_000_000],
-    ["1.5 MiB", 1_572_864],
-    ["2 GB", 2_000_000_000],
-    ["1 GiB", 1_073_741_824],
-  ])("size %s", (text, bytes) => {
-    expect(parseSize(text)).toBe(bytes);
-  });
-
-  test.each([
-    ["9 bit/s", 9],
-    ["56 kbit/s", 56_000],
-    ["10 Mbit/s", 10_000_000],
-    ["1 Gbit/s", 1_000_000_000],
-    ["1 B/s", 8],
-    ["1 kB/s", 8000],
-    ["1 KiB/s", 8192],
-    ["125 MB/s", 1_000_000_000],
-    ["1 MiB/s", 8_388_608],
-    ["1 GB/s", 8_000_000_000],
-  ])("rate %s", (text, bitsPerSecond) => {
-    expect(parseRate(text)).toBe(bitsPerSecond);
-  });
-
-  test.each([
-    ["3 KiB/s", 3072],
-    ["1 kB/s", 1000],
-    ["8 bit/s", 1],
-    ["0 B/s", 0],
-  ])("rate %s in bytes", (text, bytesPerSecond) => {
-    expect(parseByteRate(text)).toBe(bytesPerSecond);
-  });
-
-  test.each([
-    ["0 %", 0],
-    ["1.4 %", 0.014],
-    ["7 %", 0.07],
-    ["10%", 0.1],
-    ["250 %", 2.5],
-    ["1e-7 %", 1e-9],
-  ])("fraction %s", (text, fraction) => {
-    expect(parseFraction(text)).toBe(fraction);
   });
 
   test.each([
@@ -156,6 +109,10 @@ describe("parsing", () => {
       "60",
       'expected a duration with its unit such as "60 s", found "60"; did you mean "60 ms" or "60 s"?',
     ],
+    [parseFactor, "10", 'expected a factor such as "x10", found "10"; did you mean "x10"?'],
+    [parsePpm, "5 %", 'expected a ratio such as "50 ppm", found the unknown unit "%"; known: ppm'],
+    [parseOffset, "5", 'expected a duration with its unit such as "-250 ms", found "5"; did you mean "5 ms" or "5 s"?'],
+    [parseShareRate, "-5 %/s", 'expected a rate such as "5 %/min", found the negative "-5 %/s"'],
     [parseDuration, "", 'expected a duration with its unit such as "60 s", found ""'],
     [parseDuration, "soon", 'expected a duration with its unit such as "60 s", found "soon"'],
     [parseDuration, "1 s\n2 s", 'expected a duration with its unit such as "60 s", found "1 s\\n2 s"'],
@@ -218,78 +175,58 @@ describe("parsing", () => {
 
 describe("formatting", () => {
   test.each([
-    [0, "0 s"],
-    [1, "1 ns"],
-    [999, "999 ns"],
-    [850 * microsecond, "850 µs"],
-    [14.23 * millisecond, "14.2 ms"],
-    [999.94 * microsecond, "1.00 ms"],
-    [1_234_567_890, "1.23 s"],
-    [1.5 * second, "1.5 s"],
-    [5 * second, "5 s"],
-    [59.94 * second, "59.9 s"],
-    [59.96 * second, "1 min"],
-    [125 * second, "2 min 5 s"],
-    [hour - 1, "1 h"],
-    [3 * hour + 20 * minute + 10 * second, "3 h 20 min"],
-    [24 * hour - 40 * second, "23 h 59 min"],
-    [24 * hour - 20 * second, "1 d"],
-    [24 * hour, "1 d"],
-    [49 * hour, "2 d 1 h"],
-    [-2 * second, "-2 s"],
-    [1234.5, "1.23 µs"],
-    [Number.POSITIVE_INFINITY, "∞"],
-  ])("duration %d", (nanoseconds, text) => {
-    expect(formatDuration(nanoseconds)).toBe(text);
-  });
-
-  test.each([
-    [0, "0 B"],
-    [850, "850 B"],
-    [12.345, "12.3 B"],
-    [1023, "1023 B"],
-    [1023.7, "1.00 KiB"],
-    [1024, "1 KiB"],
-    [1_290_000, "1.23 MiB"],
-    [1020.5 * 1024, "1021 KiB"],
-    [3 * 1024 * 1024 * 1024, "3 GiB"],
-    [5000 * 1024 * 1024 * 1024 * 1024, "5000 TiB"],
-    [-2048, "-2 KiB"],
-  ])("bytes %d", (bytes, text) => {
-    expect(formatBytes(bytes)).toBe(text);
-  });
-
-  test.each([
-    [0, "0 bit/s"],
-    [999.9, "1.00 kbit/s"],
-    [1_234_567, "1.23 Mbit/s"],
-    [1e9, "1 Gbit/s"],
-    [1e12, "1000 Gbit/s"],
-    [Number.POSITIVE_INFINITY, "unlimited"],
-  ])("rate %d", (bitsPerSecond, text) => {
-    expect(formatRate(bitsPerSecond)).toBe(text);
-  });
-
-  test.each([
-    [0, "0"],
-    [999, "999"],
-    [12_345, "12,345"],
-    [1_234_567.8, "1,234,568"],
-    [-1234, "-1,234"],
-    [-0.2, "0"],
-  ])("count %d", (count, text) => {
-    expect(formatCount(count)).toBe(text);
-  });
-
-  test.each([
-    [0, "0 %"],
-    [0.014, "1.4 %"],
-    [0.1, "10 %"],
-    [0.01434, "1.43 %"],
-    [1 / 3, "33.3 %"],
-    [12.5, "1250 %"],
-  ])("percent %d", (fraction, text) => {
-    expect(formatPercent(fraction)).toBe(text);
+    [formatDuration, 0, "0 s"],
+    [formatDuration, 1, "1 ns"],
+    [formatDuration, 999, "999 ns"],
+    [formatDuration, 850 * microsecond, "850 µs"],
+    [formatDuration, 14.23 * millisecond, "14.2 ms"],
+    [formatDuration, 999.94 * microsecond, "1.00 ms"],
+    [formatDuration, 1_234_567_890, "1.23 s"],
+    [formatDuration, 1.5 * second, "1.5 s"],
+    [formatDuration, 5 * second, "5 s"],
+    [formatDuration, 59.94 * second, "59.9 s"],
+    [formatDuration, 59.96 * second, "1 min"],
+    [formatDuration, 125 * second, "2 min 5 s"],
+    [formatDuration, hour - 1, "1 h"],
+    [formatDuration, 3 * hour + 20 * minute + 10 * second, "3 h 20 min"],
+    [formatDuration, 24 * hour - 40 * second, "23 h 59 min"],
+    [formatDuration, 24 * hour - 20 * second, "1 d"],
+    [formatDuration, 24 * hour, "1 d"],
+    [formatDuration, 49 * hour, "2 d 1 h"],
+    [formatDuration, -2 * second, "-2 s"],
+    [formatDuration, 1234.5, "1.23 µs"],
+    [formatDuration, Number.POSITIVE_INFINITY, "∞"],
+    [formatBytes, 0, "0 B"],
+    [formatBytes, 850, "850 B"],
+    [formatBytes, 12.345, "12.3 B"],
+    [formatBytes, 1023, "1023 B"],
+    [formatBytes, 1023.7, "1.00 KiB"],
+    [formatBytes, 1024, "1 KiB"],
+    [formatBytes, 1_290_000, "1.23 MiB"],
+    [formatBytes, 1020.5 * 1024, "1021 KiB"],
+    [formatBytes, 3 * 1024 * 1024 * 1024, "3 GiB"],
+    [formatBytes, 5000 * 1024 * 1024 * 1024 * 1024, "5000 TiB"],
+    [formatBytes, -2048, "-2 KiB"],
+    [formatRate, 0, "0 bit/s"],
+    [formatRate, 999.9, "1.00 kbit/s"],
+    [formatRate, 1_234_567, "1.23 Mbit/s"],
+    [formatRate, 1e9, "1 Gbit/s"],
+    [formatRate, 1e12, "1000 Gbit/s"],
+    [formatRate, Number.POSITIVE_INFINITY, "unlimited"],
+    [formatCount, 0, "0"],
+    [formatCount, 999, "999"],
+    [formatCount, 12_345, "12,345"],
+    [formatCount, 1_234_567.8, "1,234,568"],
+    [formatCount, -1234, "-1,234"],
+    [formatCount, -0.2, "0"],
+    [formatPercent, 0, "0 %"],
+    [formatPercent, 0.014, "1.4 %"],
+    [formatPercent, 0.1, "10 %"],
+    [formatPercent, 0.01434, "1.43 %"],
+    [formatPercent, 1 / 3, "33.3 %"],
+    [formatPercent, 12.5, "1250 %"],
+  ])("%o writes %d", (format, value, text) => {
+    expect(format(value)).toBe(text);
   });
 
   test("exactly formatted values survive a round trip", async () => {
