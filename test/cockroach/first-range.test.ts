@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { FirstRange } from "../../src/cockroach/range/first-range.ts";
-import { spreadReplicas } from "../../src/cockroach/range/placement.ts";
+import { nowhere, spreadReplicas } from "../../src/cockroach/range/placement.ts";
 import { defineScenario } from "../../src/index.ts";
 import { type Recorder, record, second } from "../simulation/support.ts";
 
@@ -25,6 +25,9 @@ describe("replicas", () => {
     expect(spread(["a1", "a1", "a", ""], 3)).toEqual([1, 4, 3]);
   });
 });
+
+/** Nodes without a position, of which only replicas inherit the lease. */
+const unplaced = { positionOf: () => nowhere, anyNodeInherits: false };
 
 test.for([
   ["a", 1],
@@ -51,14 +54,7 @@ test.for([
       hasStarted,
       leaseDuration: () => 6,
     },
-    {
-      members,
-      initial: members,
-      wantedReplicas: 5,
-      positionOf: () => ({ locality: [], site: [] }),
-      isOneSite: false,
-      anyNodeInherits: false,
-    },
+    { ...unplaced, members, initial: members, wantedReplicas: 5, isOneSite: false },
   );
   const holdersAt = (now: number) => {
     scheduler.now = now;
@@ -176,14 +172,7 @@ function rangeWith(silent: Record<number, number>, isOneSite: boolean) {
       hasStarted: () => true,
       leaseDuration: () => 6 * second,
     },
-    {
-      members: [1, 2, 3, 4],
-      initial: [1, 2, 3],
-      wantedReplicas: 3,
-      positionOf: () => ({ locality: [], site: [] }),
-      isOneSite,
-      anyNodeInherits: false,
-    },
+    { ...unplaced, members: [1, 2, 3, 4], initial: [1, 2, 3], wantedReplicas: 3, isOneSite },
   );
   return (now: number) => {
     scheduler.now = now;

@@ -10,20 +10,10 @@ export const small: readonly (readonly [nodes: number, seed: number])[] = [9, 27
   [1, 2, 3].map((seed) => [nodes, seed] as const),
 );
 
-/** Runs one setting of a behaviour and gives the metrics that are asked for. */
-export function metrics<Name extends string>(
-  number: number,
-  setting: string,
-  [nodes, seed]: readonly [nodes: number, seed: number],
-  ...names: readonly Name[]
-): Readonly<Record<Name, number>> {
+/** Runs one setting of a behaviour and gives its metrics; NaN for those without a value. */
+export function metrics(number: number, name: string, [nodes, seed]: readonly [nodes: number, seed: number]) {
   const behaviour = behaviours.find((one) => one.number === number)!;
-  const found: Metrics = observe(
-    simulator,
-    behaviour,
-    behaviour.settings.find(({ name }) => name === setting)!,
-    nodes,
-    seed,
-  );
-  return Object.fromEntries(names.map((name) => [name, found[name] ?? Number.NaN])) as Record<Name, number>;
+  const setting = behaviour.settings.find((one) => one.name === name)!;
+  const found: Metrics = observe(simulator, behaviour, setting, nodes, seed);
+  return Object.fromEntries(Object.entries(found).map(([metric, value]) => [metric, value ?? Number.NaN]));
 }

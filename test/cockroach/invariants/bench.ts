@@ -5,17 +5,11 @@ import type { TracedGossip } from "../../../src/cockroach/probe.ts";
 import type { ConnectionEvent } from "../../../src/gossip/environment.ts";
 import type { Info, InfoFields } from "../../../src/gossip/info.ts";
 import type { GossipOptions } from "../../../src/gossip/releases/options.ts";
-import { releases } from "../../../src/gossip/releases/versions.ts";
 import { StampList } from "../../../src/gossip/wire/message-stamps.ts";
 import { makeRequest, makeResponse, type RequestKind, type ResponseKind } from "../../../src/gossip/wire/messages.ts";
 import type { Probe } from "../../../src/simulation/trace.ts";
 import type { TracedStreamEnd } from "../../../src/simulation/traced.ts";
-import { info } from "../../gossip/support.ts";
-
-const second = 1_000_000_000;
-const quiet = { ...releases["cockroach-2.1"], clientsInterval: Number.POSITIVE_INFINITY };
-
-export const address = (id: number) => `host${id}:26257`;
+import { addressOf, info, quiet, second } from "../../gossip/support.ts";
 
 interface Places {
   ids: number[];
@@ -41,7 +35,7 @@ export class FakeNode implements TracedGossip {
   readonly outgoing = view(this.out);
   readonly server = {
     incoming: view(this.in),
-    connectedNodes: () => this.in.ids.map((peerId) => ({ peerId, address: address(peerId) })),
+    connectedNodes: () => this.in.ids.map((peerId) => ({ peerId, address: addressOf(peerId) })),
   };
   readonly store = { highWater: { get: (origin: number) => this.highWater(origin) } };
 
@@ -139,7 +133,7 @@ export class Bench {
     const { delta = [], stamps, alternate, sender = end.side === 0 ? end.stream.dialler : end.stream.listener } = parts;
     const all = [...this.ledger.nodes.get(sender)!.stamps].sort((a, b) => a[0] - b[0]);
     const told = new StampList(stamps ?? (kind === "response-forward" ? [] : all));
-    const identity = parts.identity === null ? null : { address: address(sender), clusterId: new Uint8Array(16) };
+    const identity = parts.identity === null ? null : { address: addressOf(sender), clusterId: new Uint8Array(16) };
     const message = kind.startsWith("request")
       ? makeRequest({ kind: kind as RequestKind, nodeId: sender, identity, stamps: told, delta })
       : makeResponse({
@@ -147,7 +141,7 @@ export class Bench {
           nodeId: sender,
           stamps: told,
           delta,
-          ...(alternate === undefined ? {} : { alternate: { nodeId: alternate, address: address(alternate) } }),
+          ...(alternate === undefined ? {} : { alternate: { nodeId: alternate, address: addressOf(alternate) } }),
         });
     const to = end.side === 0 ? end.stream.listener : end.stream.dialler;
     this.probe.messageSent(this.time, sender, message, to, end);
@@ -166,7 +160,9 @@ export class Bench {
     this.probe.connection(this.time, id, event);
   }
 
-  end(): void {
+  /** The run ends after so many more seconds. */
+  end(seconds = 0): void {
+    this.pass(seconds);
     this.probe.ended(this.time);
   }
 }

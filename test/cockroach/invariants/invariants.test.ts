@@ -5,17 +5,11 @@ import { OverlayChecks } from "../../../src/cockroach/invariants/overlay-checks.
 import { type Invariant, invariantNames } from "../../../src/cockroach/invariants/violation.ts";
 import type { Info } from "../../../src/gossip/info.ts";
 import type { TracedStreamEnd } from "../../../src/simulation/trace.ts";
-import { info } from "../../gossip/support.ts";
-import { address, Bench } from "./bench.ts";
-
-const second = 1_000_000_000;
+import { addressOf, info, second } from "../../gossip/support.ts";
+import { Bench } from "./bench.ts";
 
 /** A first Request from one node to another, taken. */
-function opened(
-  b: Bench,
-  from = 1,
-  to = 2,
-): readonly [TracedStreamEnd & { isOpen: boolean }, TracedStreamEnd & { isOpen: boolean }] {
+function opened(b: Bench, from = 1, to = 2) {
   const ends = b.stream(from, to);
   b.take(ends[1], b.send(ends[0], "request-first"));
   return ends;
@@ -125,14 +119,12 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
   conservation: [
     (b) => {
       b.send(b.stream(1, 2)[0], "request-first");
-      b.pass(20);
-      b.end();
+      b.end(20);
     },
     (b) => {
       for (const end of opened(b)) end.isOpen = false;
       b.send(b.stream(1, 2)[0], "request-first");
-      b.pass(20);
-      b.end();
+      b.end(20);
     },
   ],
   "first Request": [(b) => b.send(b.stream(1, 2)[0], "request-delta", { delta: [b.publish(1, "a")] })],
@@ -148,8 +140,7 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
     (b) => b.send(answered(b)[1], "response-ack"),
     (b) => {
       opened(b);
-      b.pass(2);
-      b.end();
+      b.end(2);
     },
   ],
   "hangs up": [
@@ -162,8 +153,7 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
     },
     (b) => {
       answered(b, [], 1, 1);
-      b.pass(2);
-      b.end();
+      b.end(2);
     },
     (b) => {
       accept(b, 2, 1);
@@ -225,8 +215,7 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
       const messages = [b.send(ends[1], "response-first"), b.send(ends[1], "response-ack")];
       for (const message of messages) b.take(ends[0], message);
       b.publish(2, "a");
-      b.pass(3);
-      b.end();
+      b.end(3);
     },
   ],
   "stamps never decrease": [
@@ -271,9 +260,9 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
   "mutual connections": [
     (b) => {
       accept(b, 1, 2);
-      b.event(1, { type: "hung-up", address: address(2), peerId: 2, reason: "redundant" });
+      b.event(1, { type: "hung-up", address: addressOf(2), peerId: 2, reason: "redundant" });
     },
-    (b) => b.event(2, { type: "hung-up", address: address(1), peerId: 1, reason: "redundant" }),
+    (b) => b.event(2, { type: "hung-up", address: addressOf(1), peerId: 1, reason: "redundant" }),
   ],
   outgoing: [
     (b) => ending(b, { clients: [2] }),
@@ -295,9 +284,8 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
     },
     (b) => {
       accept(b, 1, 2);
-      b.event(2, { type: "hung-up", address: address(1), peerId: 1, reason: "culled" });
-      b.pass(20);
-      b.end();
+      b.event(2, { type: "hung-up", address: addressOf(1), peerId: 1, reason: "culled" });
+      b.end(20);
     },
   ],
   limit: [(b) => ending(b, { out: { maxSize: 4 } }), (b) => ending(b, { in: { maxSize: 4 } })],
@@ -308,14 +296,7 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
       ending(b, { in: { maxSize: 3 } });
     },
   ],
-  "never its own peer": [
-    (b) => {
-      b.show(1, { clients: [1], out: { ids: [1] } });
-      opened(b, 2, 1);
-      b.pass(2);
-      opened(b, 3, 1);
-    },
-  ],
+  "never its own peer": [(b) => keepsClient(b, 1)],
   "the manage loop keeps running": [
     () => {
       const b = new Bench({ clientsInterval: 2 * second });
@@ -337,34 +318,27 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
     (b) => {
       b.publish(1, "sentinel");
       b.show(1, { clients: [2, 3], out: { ids: [2, 3] } });
-      b.event(1, { type: "dialled", address: address(3), cause: "bootstrap" });
+      b.event(1, { type: "dialled", address: addressOf(3), cause: "bootstrap" });
     },
   ],
   "follows forwards": [
-    (b) => b.event(1, { type: "dialled", address: address(3), cause: "forward" }),
+    (b) => b.event(1, { type: "dialled", address: addressOf(3), cause: "forward" }),
     (b) => {
       accept(b, 1, 3);
       accept(b, 2, 3);
       const ends = opened(b);
       b.take(ends[0], b.send(ends[1], "response-forward", { alternate: 3 }));
-      b.event(1, { type: "dialled", address: address(3), cause: "forward" });
+      b.event(1, { type: "dialled", address: addressOf(3), cause: "forward" });
     },
   ],
-  "forgets ended clients": [
-    (b) => {
-      b.show(1, { clients: [4], out: { ids: [4] } });
-      opened(b, 2, 1);
-      b.pass(2);
-      opened(b, 3, 1);
-    },
-  ],
+  "forgets ended clients": [(b) => keepsClient(b, 4)],
   "tightens only with free space": [
     (b) => {
       b.show(1, { out: { ids: [2, 3, 4, 5] } });
-      b.event(1, { type: "dialled", address: address(5), cause: "tighten" });
+      b.event(1, { type: "dialled", address: addressOf(5), cause: "tighten" });
     },
   ],
-  "tightens only to distant nodes": [(b) => b.event(1, { type: "dialled", address: address(3), cause: "tighten" })],
+  "tightens only to distant nodes": [(b) => b.event(1, { type: "dialled", address: addressOf(3), cause: "tighten" })],
 
   "announces its policy": [
     (b) => b.send(b.stream(1, 2)[0], "request-first", { stamps: [[0, 7]] }),
@@ -374,15 +348,14 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
     },
   ],
   "keeps to the overlay": [
-    () => onALine().event(2, { type: "dialled", address: address(4), cause: "policy" }),
+    () => onALine().event(2, { type: "dialled", address: addressOf(4), cause: "policy" }),
     () => accept(onALine(), 1, 3),
   ],
   redials: [
     () => {
       const b = onALine();
-      b.event(2, { type: "hung-up", address: address(1), peerId: 1, reason: "closed" });
-      b.pass(20);
-      b.end();
+      b.event(2, { type: "hung-up", address: addressOf(1), peerId: 1, reason: "closed" });
+      b.end(20);
     },
   ],
 
@@ -426,6 +399,14 @@ function relayed(b: Bench, fields: Parameters<Bench["store"]>[2]): void {
 /** The message as it would be with another delta. */
 function withDelta(message: Message, delta: readonly Info[]): Message {
   return { ...message, delta };
+}
+
+/** Node 1 is seen with a client to that node, and again two seconds later. */
+function keepsClient(b: Bench, peerId: number): void {
+  b.show(1, { clients: [peerId], out: { ids: [peerId] } });
+  opened(b, 2, 1);
+  b.pass(2);
+  opened(b, 3, 1);
 }
 
 /** Node 1 seen so when the run ends. */
@@ -562,13 +543,8 @@ describe("exceptions from the prefix property", () => {
     const delta = [...b.ledger.nodes.get(from)!.infos.values()].filter(({ ttlStamp }) => ttlStamp > b.time);
     const ends = opened(b, 1, from);
     const sent = b.send(ends[1], "response-first", { delta });
-    b.take(
-      ends[0],
-      withDelta(
-        sent,
-        delta.filter((info) => info !== old),
-      ),
-    );
+    const withoutOld = delta.filter((info) => info !== old);
+    b.take(ends[0], withDelta(sent, withoutOld));
     b.store(1, young, { peerId: from });
     b.take(ends[0], b.send(ends[1], "response-ack"));
   };

@@ -65,16 +65,7 @@ test.each([
   ["protocol.rootDelay=20", "--set protocol.rootDelay: expected a duration with its unit"],
   ["cluster.nodes=3", "--set: expected protocol.NAME=VALUE"],
 ])("gossipsim node refuses --set %s", async (set, message) => {
-  const args = [
-    "node",
-    "--listen",
-    "127.0.0.1:0",
-    "--policy",
-    "regional",
-    "--set",
-    "protocol.minPeers=4",
-    "--set",
-    set,
-  ];
+  const node = ["node", "--listen", "127.0.0.1:0", "--policy", "regional"];
+  const args = [...node, "--set", "protocol.minPeers=4", "--set", set];
   expect(await gossipsim(process.cwd(), args)).toMatchObject({ code: 2, err: expect.stringContaining(message) });
 });
