@@ -34,3 +34,9 @@ export function checkBeforeEnd(at: Duration, path: FieldPath, { problems, durati
   if (at < duration) return;
   problems.add(path, `expected a time before the end of the run at ${written(["duration"])}, found ${written(path)}`);
 }
+
+/** A span, or an end, may reach the end of the run. */
+export function checkWithinRun(time: Duration, path: FieldPath, { problems, duration, written }: Context): void {
+  if (time <= duration) return;
+  problems.add(path, `expected at most the duration of the run, ${written(["duration"])}, found ${written(path)}`);
+}

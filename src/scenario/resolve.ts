@@ -8,7 +8,7 @@ import { type NodeNames, resolveNodeNames } from "./cluster/node-names.ts";
 import type { Join } from "./cluster/settings.ts";
 import { withAutoDescriptors } from "./cockroach/auto-descriptors.ts";
 import { writtenFieldsOf } from "./cockroach/library-defaults.ts";
-import { type Context, checkBeforeEnd, createContext } from "./context.ts";
+import { type Context, checkBeforeEnd, checkWithinRun, createContext } from "./context.ts";
 import { defaults } from "./defaults.ts";
 import { resolveExpectations } from "./expect/expectations.ts";
 import { resolveGate } from "./expect/threshold.ts";
@@ -134,7 +134,8 @@ function resolveTimed(
   const items = withDefaultTimes(published, tree, warmup, names.seek);
   const workload = resolveWorkload(items, { nodes, names, readFileAt, context, ownWorkload });
   const host = resolveHost(declared.host);
-  const groupHosts = resolveGroupHosts(declared.cluster.groups ?? [], host);
+  const { groups = [] } = declared.cluster;
+  const groupHosts = resolveGroupHosts(groups, host);
   const complete = choice.complete({
     name: declared.name,
     description: declared.description,
@@ -159,10 +160,7 @@ function resolveTimed(
     invariants: null,
     tolerances: resolveTolerances(declared.baseline?.tolerance, problems),
     remarks: [],
-    writtenFields: writtenFieldsOf(
-      tree,
-      (declared.cluster.groups ?? []).map(({ name }) => name),
-    ).concat(marks),
+    writtenFields: [...writtenFieldsOf(tree, groups), ...marks],
   });
   const scenario = declared.measure.from === undefined ? withUsualWindow(complete, context) : complete;
   checkTimes(scenario, context, tree);
@@ -280,29 +278,22 @@ function resolveMeasure({ measure, duration }: Declared, names: NodeNames, conte
 
 /** Times that only make sense together with the duration of the run. */
 function checkTimes({ duration, stop, cluster, measure }: Scenario, context: Context, tree: WrittenMapping): void {
-  const { problems } = context;
-  const checkAtMost = (value: Duration, path: FieldPath) => {
-    if (value > duration) {
-      const limit = context.written(["duration"]);
-      problems.add(path, `expected at most the duration of the run, ${limit}, found ${context.written(path)}`);
-    }
-  };
   // Defaults are not the author's mistake, spelled out or not: a short run simply has one bin, and is never seen to
   // settle.
   const isOwn = (path: FieldPath, byDefault: string) =>
     writtenAt(tree, path) !== undefined && context.written(path) !== show(byDefault);
   const { startWithin, settle, bin } = defaults;
   if (isOwn(["cluster", "start", "within"], startWithin))
-    checkAtMost(cluster.start.within, ["cluster", "start", "within"]);
+    checkWithinRun(cluster.start.within, ["cluster", "start", "within"], context);
   // Nor are the times of a scenario that `--set` or another file has shortened.
   const isBesideDuration = (path: FieldPath, byDefault: string) =>
     isOwn(path, byDefault) && writtenAt(tree, path)?.place.file === writtenAt(tree, ["duration"])?.place.file;
-  if (isBesideDuration(["stop", "settle"], settle)) checkAtMost(stop?.settle ?? 0, ["stop", "settle"]);
-  if (isBesideDuration(["measure", "settle"], settle)) checkAtMost(measure.settle, ["measure", "settle"]);
-  if (isOwn(["measure", "bin"], bin)) checkAtMost(measure.bin, ["measure", "bin"]);
+  if (isBesideDuration(["stop", "settle"], settle)) checkWithinRun(stop?.settle ?? 0, ["stop", "settle"], context);
+  if (isBesideDuration(["measure", "settle"], settle)) checkWithinRun(measure.settle, ["measure", "settle"], context);
+  if (isOwn(["measure", "bin"], bin)) checkWithinRun(measure.bin, ["measure", "bin"], context);
   const bins = Math.ceil(duration / measure.bin);
   if (bins > maxBins) {
-    problems.add(
+    context.problems.add(
       ["measure", "bin"],
       `the run has ${formatCount(bins)} bins of this width, at most ${formatCount(maxBins)} are allowed`,
     );

@@ -3,7 +3,7 @@ import { parseDuration } from "../../kernel/units.ts";
 import type { Context } from "../context.ts";
 import { defaults } from "../defaults.ts";
 import type { ReadFileAt } from "../named-file.ts";
-import { type Regional, regionOfSite } from "../network/regions.ts";
+import { type Regional, regionNameOf, regionNames, regionOfSite, zonesPerRegion } from "../network/regions.ts";
 import { shownNames } from "../overlay/file/node-ids.ts";
 import { clusterOfGraph, type GraphCluster, readOverlayFile } from "../overlay/file/overlay-file.ts";
 import type { OverlayFile } from "../overlay/file/settings.ts";
@@ -14,10 +14,10 @@ import { type DeclaredSites, formsOfSites } from "../sites/schema.ts";
 import type { Sites } from "../sites/settings.ts";
 import { resolveSites } from "../sites/sites.ts";
 import { withZones } from "../sites/zones.ts";
+import { indexOfName } from "../spelling.ts";
 import { resolveNodes, statedSize } from "./cluster.ts";
 import type { DeclaredCluster } from "./schema.ts";
 import type { NodePlace } from "./settings.ts";
-import { spreadOverZones, withRegionNames, zoneDealer } from "./zone-spread.ts";
 
 /** The sites and the nodes at them. They are resolved together, since an overlay's file may supply both. */
 export interface ClusterLayout<Fields> {
@@ -117,4 +117,44 @@ function withoutSites<Fields extends Declared>(declared: Fields): Fields {
     cluster: { ...cluster, ...(anywhere === undefined ? {} : { groups: anywhere }) },
     network: { ...network, links: [] },
   };
+}
+
+/**
+ * Corrects the places of nodes that were dealt to zones as to any sites. Turns go from region to region, as they would
+ * without zones, and all the nodes that are given one region share its zones evenly.
+ */
+function spreadOverZones(
+  nodes: readonly NodePlace[],
+  { placement = "even", groups = [] }: DeclaredCluster,
+  network: Regional,
+): NodePlace[] {
+  const regions = regionNames(network);
+  const rules = [["", placement] as const, ...groups.map(({ name, site = "even" }) => [name, site] as const)];
+  const regionFor = (group: string, rule: string): ((site: number) => number) | null => {
+    const named = indexOfName(regions, rule);
+    if (named >= 0) return () => named;
+    if (rule === "round-robin" || rule === "spread") return (site) => site % regions.length;
+    // Small groups would otherwise all meet in the first zones.
+    return rule === "even" && group !== "" ? (site) => regionOfSite(network, site) : null;
+  };
+  const byGroup = new Map(rules.map(([group, rule]) => [group, regionFor(group, rule)]));
+  const nextZone = zoneDealer(network);
+  return nodes.map((place) => {
+    const region = byGroup.get(place.group)?.(place.site);
+    return region === undefined ? place : { ...place, site: nextZone(region) };
+  });
+}
+
+/** Returns a function that gives the zones of a region in turn. */
+function zoneDealer(network: Regional): (region: number) => number {
+  const [count, turns] = [zonesPerRegion(network), new Map<number, number>()];
+  return (region) => {
+    const turn = turns.get(region) ?? 0;
+    turns.set(region, turn + 1);
+    return region * count + (turn % count);
+  };
+}
+
+function withRegionNames(nodes: readonly NodePlace[], network: Regional): NodePlace[] {
+  return nodes.map((place) => ({ ...place, region: regionNameOf(network, place.site) }));
 }

@@ -10,7 +10,7 @@ import { startUpEstimate } from "../timeline/warm-up.ts";
 import { fitsAny, upTo } from "../workload/published-keys.ts";
 import { endOfDescriptors } from "./descriptor-traffic.ts";
 import { libraryNodesOf } from "./library-nodes.ts";
-import { cockroachSettings } from "./settings.ts";
+import { startingSettings } from "./settings.ts";
 
 /** Leaves out the descriptors, unless they matter to the scenario or to the `asked` metrics. */
 export function withAutoDescriptors(scenario: Scenario, asked: readonly string[]): Scenario {
@@ -44,13 +44,12 @@ export function descriptorsMatterUntil(scenario: Scenario, asked: readonly strin
 }
 
 function usesDescriptors(scenario: Scenario): boolean {
-  const { cluster, workload, faults, groupReleases } = scenario;
-  const protocols = [cockroachSettings(scenario), ...groupReleases.map(({ protocol }) => protocol)];
+  const { cluster, workload, faults } = scenario;
   return (
     cluster.overlay === undefined ||
     libraryNodesOf(scenario) !== undefined ||
     // Each message then carries a stamp for each node that has published anything.
-    protocols.some(({ highWaterStamps }) => highWaterStamps === "full") ||
+    startingSettings(scenario).some(({ highWaterStamps }) => highWaterStamps === "full") ||
     // Without keys of the user's, descriptors are among the updates that are timed.
     workload.length === 0 ||
     workload.some((item) => "use" in item) ||

@@ -5,7 +5,7 @@ import type { FixedOverlay } from "../overlay/settings.ts";
 import { isCockroach } from "../protocol/settings.ts";
 import type { Scenario } from "../scenario.ts";
 import { isLibraryCluster } from "./library-nodes.ts";
-import { baseRelease, cockroachSettings, descriptorTtlOf } from "./settings.ts";
+import { baseRelease, descriptorTtlOf, startingSettings } from "./settings.ts";
 
 /** In a ring or a line, an update among descriptors saves a few batch delays at most: under 2 % of so many hops. */
 const longChain = 256;
@@ -28,10 +28,14 @@ export function endOfDescriptors(scenario: Scenario): Time {
   const { cluster, network, workload, faults } = scenario;
   const { overlay, nodes, start } = cluster;
   if (overlay === undefined || mayLinger(scenario)) return Number.POSITIVE_INFINITY;
-  const { message, latency, batches, isLongChain, connecting, spreading } = exchangeIn(scenario, overlay);
+  const { message, latency, batches, degree, isLongChain, connecting, spreading } = exchangeIn(scenario, overlay);
   const batch = largest(batches);
   // Start-up decides in which order a node serves its links, which shows where processing is much of a hop.
-  if (message > negligibleShare * (latency + batch) || isWideTree(scenario)) return Number.POSITIVE_INFINITY;
+  if (message > negligibleShare * (latency + batch)) return Number.POSITIVE_INFINITY;
+  // Branches wait long for their turn at a wide hub, although each turn is short. A star's leaves are all alike.
+  const share = message / (latency + batch);
+  const isBranching = overlay.connections.length < nodes.length && degree < nodes.length - 1;
+  if (isBranching && share <= negligibleShare && degree * share > 0.5) return Number.POSITIVE_INFINITY;
 
   const connected = start.within + largest(nodes.map(({ startDelay }) => startDelay)) + connecting;
   const isOnce = workload.every((item) => "infos" in item && item.every === null);
@@ -50,15 +54,6 @@ export function endOfDescriptors(scenario: Scenario): Time {
   return connected + spreading + reset;
 }
 
-/** Whether branches wait long for their turn at a hub, although each turn is short. A star's leaves are all alike. */
-function isWideTree(scenario: Scenario): boolean {
-  const { overlay, nodes } = scenario.cluster;
-  if (overlay === undefined || overlay.connections.length >= nodes.length) return false;
-  const { message, latency, batches, degree } = exchangeIn(scenario, overlay);
-  const share = message / (latency + largest(batches));
-  return degree < nodes.length - 1 && share <= negligibleShare && degree * share > 0.5;
-}
-
 interface Exchange extends Readonly<Record<"message" | "latency" | "connecting" | "spreading", Duration>> {
   readonly batches: readonly Duration[];
   readonly degree: number;
@@ -66,13 +61,12 @@ interface Exchange extends Readonly<Record<"message" | "latency" | "connecting" 
 }
 
 function exchangeIn(scenario: Scenario, overlay: FixedOverlay): Exchange {
-  const { cluster, host, groupHosts = [], groupReleases } = scenario;
+  const { cluster, host, groupHosts = [] } = scenario;
   const nodes = cluster.nodes.length;
-  const protocols = [cockroachSettings(scenario), ...groupReleases.map(({ protocol }) => protocol)];
   const processing = [host, ...groupHosts].map((one) => one.processing);
   const message = largest(processing.map((one) => one.message + one.wakeUp + one.wakeDelay + one.stream));
   const latency = latencyBound(scenario);
-  const batches = protocols.map(({ batchDelay }) => batchDelay);
+  const batches = startingSettings(scenario).map(({ batchDelay }) => batchDelay);
   const [depth, degree] = [overlayDepth(overlay, nodes), overlayDegree(overlay, nodes)];
   const hop = latency + largest(batches) + 2 * degree * message;
   const isRing = degree === 2 && overlay.connections.length === nodes;

@@ -5,8 +5,14 @@ import type { WorkloadItem } from "../workload/settings.ts";
 import { resolveUse } from "./background.ts";
 import { withPolicy } from "./policy.ts";
 import { resolveProtocol } from "./release.ts";
-import type { GroupRelease, NodeRelease, PolicyName, ProtocolSettings } from "./settings.ts";
-import { baseRelease, type GossipPreset } from "./settings.ts";
+import {
+  baseRelease,
+  type GossipPreset,
+  type GroupRelease,
+  type NodeRelease,
+  type PolicyName,
+  type ProtocolSettings,
+} from "./settings.ts";
 
 /** The release of the nodes that no group says otherwise of. */
 export function clusterRelease(protocol: ProtocolSettings, workload: readonly WorkloadItem[]): NodeRelease {

@@ -3,11 +3,9 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { libraryPreset, nodeProtocolDefaults } from "../../node/app/defaults.ts";
 import { type Timing, timingOf } from "../../node/app/platform.ts";
 import type { Scenario } from "../scenario.ts";
-import type { FieldPath } from "../written.ts";
-import { type WrittenMapping, writtenAt } from "../written.ts";
+import { type FieldPath, type WrittenMapping, writtenAt } from "../written.ts";
 import { isLibraryCluster, libraryNodesOf } from "./library-nodes.ts";
-import type { ProtocolSettings } from "./settings.ts";
-import { baseRelease } from "./settings.ts";
+import { baseRelease, type ProtocolSettings } from "./settings.ts";
 
 /** The mappings in which a library cluster has defaults of its own. */
 const mappings = [
@@ -19,15 +17,15 @@ const mappings = [
   ["host"],
 ];
 
-/** `Scenario.writtenFields`. `groups` are the names of `cluster.groups`, in order. */
-export function writtenFieldsOf(tree: WrittenMapping, groups: readonly string[]): string[] {
+/** `Scenario.writtenFields`. */
+export function writtenFieldsOf(tree: WrittenMapping, groups: readonly { readonly name: string }[]): string[] {
   const fieldsAt = (path: FieldPath, prefix: FieldPath) => {
     const mapping = writtenAt(tree, path);
     return mapping?.kind === "mapping" ? [...mapping.entries.keys()].map((key) => [...prefix, key].join(".")) : [];
   };
   return [
     ...mappings.flatMap((path) => fieldsAt(path, path)),
-    ...groups.flatMap((name, index) => fieldsAt(groupProtocolPath(index), groupProtocolPath(name))),
+    ...groups.flatMap(({ name }, index) => fieldsAt(groupProtocolPath(index), groupProtocolPath(name))),
   ].sort();
 }
 

@@ -1,6 +1,5 @@
 import type * as z from "zod";
-import type { RegionalSettings } from "../../gossip/policy/regional/settings.ts";
-import { regionalDefaults, regionalRanges } from "../../gossip/policy/regional/settings.ts";
+import { type RegionalSettings, regionalDefaults, regionalRanges } from "../../gossip/policy/regional/settings.ts";
 import { exactDuration } from "../../kernel/units.ts";
 import { enumOf, filePath, isMapping, mapping, oneOf, whole } from "../fields.ts";
 import { durationWithin, moduleOptions } from "../protocol/option-fields.ts";

@@ -2,7 +2,7 @@ import { moduleAt } from "../module-code.ts";
 import type { ScenarioReading } from "../protocol/rules.ts";
 import type { Scenario } from "../scenario.ts";
 import type { DeclaredRelease } from "./schema.ts";
-import { cockroachSettings, type PolicyName, type ProtocolSettings } from "./settings.ts";
+import { type PolicyName, type ProtocolSettings, startingSettings } from "./settings.ts";
 
 /**
  * Returns the settings with this policy. The shipped one is left out, as every default is that came after the
@@ -17,9 +17,8 @@ export function withPolicy(
 
 /** The policies that any node runs at any time. */
 export function policiesOf(scenario: Scenario): Set<PolicyName> {
-  const settings = [cockroachSettings(scenario), ...scenario.groupReleases.map(({ protocol }) => protocol)];
   const upgrades = scenario.faults.flatMap((fault) => (fault.kind === "upgrade" ? (fault.policy ?? []) : []));
-  return new Set([...settings.map(({ policy }) => policy ?? "shipped"), ...upgrades]);
+  return new Set([...startingSettings(scenario).map(({ policy }) => policy ?? "shipped"), ...upgrades]);
 }
 
 /** Reads the module of a user's policy, runs nothing, and finds what contradicts a policy. */

@@ -3,8 +3,7 @@ import type { Context } from "../context.ts";
 import type { FieldPath } from "../written.ts";
 import { withPolicy } from "./policy.ts";
 import type { DeclaredRelease } from "./schema.ts";
-import type { ProtocolSettings } from "./settings.ts";
-import { baseRelease } from "./settings.ts";
+import { baseRelease, type ProtocolSettings } from "./settings.ts";
 
 /** Fills in the options that the scenario leaves to its preset, and finds those that contradict each other. */
 export function resolveProtocol(

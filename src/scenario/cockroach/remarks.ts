@@ -1,18 +1,21 @@
+import { maxRegions, regionsOf } from "../../gossip/policy/regional/overlay.ts";
+import { regionalDefaults } from "../../gossip/policy/regional/settings.ts";
 import type { BackgroundOptions } from "../../gossip/releases/background-options.ts";
 import { backgrounds } from "../../gossip/releases/versions.ts";
+import { millisecond } from "../../kernel/time.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import { strandedMembers } from "../cluster/founder.ts";
 import { formatIds } from "../cluster/node-words.ts";
+import { filledIn, tiersOfGroups } from "../cluster/placeholders.ts";
 import { overlayParts } from "../overlay/graph.ts";
 import { lateNodes, lostInfos } from "../remarks.ts";
 import type { Scenario } from "../scenario.ts";
 import { show } from "../written.ts";
 import { longestRoundTrip } from "./longest-round-trip.ts";
-import { policyRemarks, withoutSentinel } from "./policy-remarks.ts";
+import { policiesOf } from "./policy.ts";
 import { hasFirstRange } from "./range-layout.ts";
 import { needsSentinel } from "./sentinel.ts";
-import type { BackgroundSettings } from "./settings.ts";
-import { cockroachSettings } from "./settings.ts";
+import { type BackgroundSettings, cockroachSettings, startingSettings } from "./settings.ts";
 
 export function cockroachRemarks(scenario: Scenario): string[] {
   return [
@@ -42,14 +45,9 @@ function idleBackground({ workload, groupReleases }: Scenario): string[] {
 /** An overlay in several parts, and settings that a fixed overlay ignores or is slow with. */
 function overlayRemarks({ cluster: { overlay, join, start, nodes } }: Scenario): string[] {
   const parts = overlay === undefined ? [] : overlayParts(overlay, nodes.length);
-  const shown = parts.slice(0, 3).map((ids) => formatIds(ids, 3));
   const isUsualJoin = join.kind === "nodes" && join.nodes.join() === "1";
   return [
-    ...(parts.length < 2
-      ? []
-      : [
-          `the overlay has ${parts.length} parts that cannot reach each other: nodes ${shown.join("; ")}${parts.length > 3 ? "; …" : ""}`,
-        ]),
+    ...(parts.length < 2 ? [] : [`the overlay has ${formatParts(parts)}`]),
     ...(isUsualJoin ? [] : [`cluster.join is ignored: the overlay is fixed`]),
     ...(start.ids === "at-start"
       ? []
@@ -81,10 +79,12 @@ function separateParts({ cluster: { join, nodes, initialConnections } }: Scenari
     if (cluster !== nodes[0]?.cluster) continue;
     members.getOrInsert(rootOf(index), []).push(index + 1);
   }
-  if (members.size < 2) return [];
-  const parts = [...members.values()].slice(0, 3).map((ids) => formatIds(ids, 3));
-  const shown = `${parts.join("; ")}${members.size > 3 ? "; …" : ""}`;
-  return [`the join lists leave ${members.size} parts that cannot reach each other: nodes ${shown}`];
+  return members.size < 2 ? [] : [`the join lists leave ${formatParts([...members.values()])}`];
+}
+
+function formatParts(parts: readonly (readonly number[])[]): string {
+  const shown = parts.slice(0, 3).map((ids) => formatIds(ids, 3));
+  return `${parts.length} parts that cannot reach each other: nodes ${shown.join("; ")}${parts.length > 3 ? "; …" : ""}`;
 }
 
 /**
@@ -170,4 +170,80 @@ function idleOptions(background: BackgroundSettings): string[] {
 
 function publishesEarly({ storeChangeInterval, storeQueries }: BackgroundSettings): boolean {
   return Number.isFinite(storeChangeInterval) || storeQueries > 0;
+}
+
+/** Settings without their policy, and clusters that the regional policy does not suit. */
+function policyRemarks(scenario: Scenario): string[] {
+  const settings = startingSettings(scenario);
+  if (!policiesOf(scenario).has("regional")) {
+    const idle = Object.keys(regionalDefaults).filter((name) => settings.some((own) => name in own));
+    return idle.map((name) => `"${name}" does nothing without \`policy: regional\``);
+  }
+  const regions = sitesOfRegions(scenario);
+  const timeout = Math.min(...settings.map(({ linkTimeout = regionalDefaults.linkTimeout }) => linkTimeout));
+  return [...wideRegion(scenario, regions), ...smallRegions(scenario, regions), ...shortTimeout(scenario, timeout)];
+}
+
+/** What the lack of a sentinel does under the scenario's policies. */
+function withoutSentinel(scenario: Scenario): string {
+  const policies = policiesOf(scenario);
+  const isMixed = policies.size > 1;
+  const saying = (effect: string): string =>
+    `nobody publishes "sentinel", so ${effect}; \`cluster.autoSentinel: true\` publishes it`;
+  const stall = "assume that they are cut off and never stop dialling";
+  const mayStall = `${stall}, unless the policy's \`bootstraps\` decides otherwise`;
+  if (policies.has("shipped"))
+    return isMixed ? saying(`nodes with the shipped policy ${stall}`) : saying(`nodes ${stall}`);
+  if (policies.has("custom"))
+    return isMixed ? saying(`nodes with your policy ${mayStall}`) : saying(`nodes ${mayStall}`);
+  return saying("the regional policy cannot fall back on searching for it when its overlay fails");
+}
+
+/** For each region that the policy would see, the sites of its nodes. */
+function sitesOfRegions({ cluster, network }: Scenario): number[][] {
+  const tiersOf = tiersOfGroups(cluster);
+  const members = cluster.nodes.map((place, index) => ({
+    site: place.site,
+    locality: tiersOf(place.group).map(({ key, value }) => ({
+      key,
+      value: filledIn(value, index + 1, place, network.sites),
+    })),
+  }));
+  return regionsOf(members).map((region) => region.map(({ site }) => site));
+}
+
+/** Zones of one region are a few milliseconds apart. */
+const farApart = 20 * millisecond;
+
+function wideRegion({ cluster, network }: Scenario, regions: readonly (readonly number[])[]): string[] {
+  if (cluster.locality.length === 0 && cluster.groupLocalities === undefined) {
+    return new Set(regions.flat()).size < 2
+      ? []
+      : [
+          `nodes have no locality, so the regional policy treats all sites as one region; try \`cluster.locality: "region={site}"\``,
+        ];
+  }
+  const wide = regions.map((sites) => longestRoundTrip(network, sites)).find(({ time }) => time >= farApart);
+  if (wide === undefined) return [];
+  const [from, to] = [wide.from, wide.to].map((site) => show(network.sites[site]));
+  return [
+    `the regional policy treats ${from} and ${to} as one region, though a round trip between them takes ${formatDuration(wide.time)}; it reads the locality's tier "region", or else the first, and distinguishes up to ${maxRegions} regions`,
+  ];
+}
+
+/** The heartbeats of the mesh grow with the square of the regions, and all other traffic with that of the nodes. */
+function smallRegions({ cluster: { nodes } }: Scenario, { length }: readonly unknown[]): string[] {
+  if (length < 4 || nodes.length > 3 * length) return [];
+  return [
+    `with ${nodes.length} nodes in ${length} regions, the regional policy's mesh of roots can cost more bytes than it saves`,
+  ];
+}
+
+function shortTimeout({ cluster, network }: Scenario, timeout: number): string[] {
+  const sites = cluster.nodes.map(({ site }) => site);
+  const { time } = longestRoundTrip(network, sites);
+  if (timeout >= 1.5 * time) return [];
+  return [
+    `"linkTimeout" (${formatDuration(timeout)}) is less than 1.5 times the longest round trip (${formatDuration(time)}), so roots may relay infos that are already on their way`,
+  ];
 }

@@ -4,8 +4,7 @@ import { defaultFailureTimeout, leastFailureTimeout } from "../../node/app/platf
 import { withoutInitialConnections } from "../cluster/settings.ts";
 import type { Context } from "../context.ts";
 import { moduleAt } from "../module-code.ts";
-import type { ReadFileAt } from "../named-file.ts";
-import type { ScenarioRules } from "../protocol/rules.ts";
+import type { ScenarioReading, ScenarioRules } from "../protocol/rules.ts";
 import type { Scenario } from "../scenario.ts";
 import type { DeclaredWorkload } from "../workload/schema.ts";
 import type { ApplicationItem } from "../workload/settings.ts";
@@ -21,7 +20,7 @@ import { resolveProtocol } from "./release.ts";
 import { cockroachRemarks } from "./remarks.ts";
 import type { DeclaredRelease } from "./schema.ts";
 import { withAutoSentinel } from "./sentinel.ts";
-import { baseRelease, cockroachSettings, ownPreset } from "./settings.ts";
+import { baseRelease, cockroachSettings, ownPreset, startingSettings } from "./settings.ts";
 
 export const cockroachRules: ScenarioRules = {
   assignsIds: true,
@@ -64,7 +63,7 @@ export const cockroachRules: ScenarioRules = {
 /** Initial connections are the shipped policy's work, and would distort a comparison with any other overlay. */
 function withUsableConnections(scenario: Scenario, { remarks }: Context): Scenario {
   const { cluster } = scenario;
-  const settings = [cockroachSettings(scenario), ...scenario.groupReleases.map(({ protocol }) => protocol)];
+  const settings = startingSettings(scenario);
   const isShipped = !cluster.overlay && settings.every(({ policy }) => !policy) && !libraryNodesOf(scenario);
   if (isShipped || cluster.initialConnections === undefined) return scenario;
   remarks.push(`cluster.start.connections is ignored: only CockroachDB's shipped policy uses it`);
@@ -97,7 +96,7 @@ type Declared = Extract<DeclaredWorkload, { module: unknown } | { appKeys: unkno
 function resolveApplication(
   declared: Declared,
   path: FieldPath,
-  { readFileAt, context }: { readonly readFileAt: ReadFileAt; readonly context: Context },
+  { readFileAt, context }: ScenarioReading,
 ): ApplicationItem | readonly [] {
   const { options = {}, failureTimeout = defaultFailureTimeout } = declared;
   checkFailureTimeout(failureTimeout, path, context);

@@ -4,7 +4,7 @@ import { backgrounds } from "../../gossip/releases/versions.ts";
 import type { Scenario } from "../scenario.ts";
 import { fitsAny } from "../workload/published-keys.ts";
 import { workloadKeys } from "./keys.ts";
-import { baseRelease, cockroachSettings } from "./settings.ts";
+import { baseRelease, startingSettings } from "./settings.ts";
 
 /** Nodes without the sentinel are stalled for good (protocol rule Q1), except in a fixed overlay. */
 export function needsSentinel(scenario: Scenario): boolean {
@@ -19,7 +19,7 @@ export function withAutoSentinel(scenario: Scenario): Scenario {
 /** The timers of the automatic sentinel, for each release that a node runs at some time. */
 export function autoSentinelTimers(scenario: Scenario): Pick<BackgroundOptions, "sentinelTtl" | "leaseDuration">[] {
   if (!scenario.cluster.autoSentinel) return [];
-  const settings = [cockroachSettings(scenario), ...scenario.groupReleases.map(({ protocol }) => protocol)];
+  const presets = startingSettings(scenario).map(({ preset }) => preset);
   const upgrades = scenario.faults.flatMap((fault) => (fault.kind === "upgrade" ? fault.to : []));
-  return [...settings.map(({ preset }) => preset), ...upgrades].map((release) => backgrounds[baseRelease(release)]);
+  return [...presets, ...upgrades].map((release) => backgrounds[baseRelease(release)]);
 }

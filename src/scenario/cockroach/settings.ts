@@ -1,8 +1,7 @@
 import type { RegionalSettings } from "../../gossip/policy/regional/settings.ts";
 import type { BackgroundOptions } from "../../gossip/releases/background-options.ts";
 import type { GossipOptions } from "../../gossip/releases/options.ts";
-import type { Release } from "../../gossip/releases/versions.ts";
-import { releases } from "../../gossip/releases/versions.ts";
+import { type Release, releases } from "../../gossip/releases/versions.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { libraryPreset } from "../../node/app/defaults.ts";
 
@@ -49,12 +48,19 @@ export interface GroupRelease extends NodeRelease {
   readonly group: string;
 }
 
-/** For code that only runs of CockroachDB's protocol reach. */
-export function cockroachSettings({
-  protocol,
-}: {
+interface WithProtocol {
   readonly protocol: ProtocolSettings | { readonly preset: string; readonly options: object };
-}): ProtocolSettings {
+}
+
+/** For code that only runs of CockroachDB's protocol reach. */
+export function cockroachSettings({ protocol }: WithProtocol): ProtocolSettings {
   if ("options" in protocol) throw new TypeError(`expected a release of CockroachDB, found ${protocol.preset}`);
   return protocol;
+}
+
+/** The cluster's settings, and then those of each group that has its own. */
+export function startingSettings(
+  scenario: WithProtocol & { groupReleases: readonly NodeRelease[] },
+): ProtocolSettings[] {
+  return [cockroachSettings(scenario), ...scenario.groupReleases.map(({ protocol }) => protocol)];
 }
