@@ -94,7 +94,7 @@ export function filePath(what: string) {
 
 /** Whole nanoseconds; a bare 0 needs no unit. */
 export const duration = once(() => {
-  const input = z.union([z.string(), z.literal(0)], expected('a duration with its unit such as "60 s"', "duration"));
+  const input = textOrZero('a duration with its unit such as "60 s"', "duration");
   return noted(input, "duration", { name: "duration", write: exactDuration }, ["100 ms", "60 s"]).transform(
     (written, context) => quantity(parseDuration, written, context),
   );
@@ -103,31 +103,26 @@ export const duration = once(() => {
 /** A duration that may not be zero. */
 export const positiveDuration = once(() =>
   duration().transform((nanoseconds, context) => {
-    if (nanoseconds === 0) context.addIssue({ code: "custom", message: "expected a duration longer than 0 s" });
+    if (nanoseconds === 0) context.addIssue("expected a duration longer than 0 s");
     return nanoseconds;
   }),
 );
 
 /** A span, or `word` for one that never ends. */
 export function positiveDurationOr(word: string) {
-  const what = `a duration with its unit such as "60 s", or ${word}`;
-  const input = z.union([z.string(), z.literal(0)], expected(what, "duration"));
+  const input = textOrZero(`a duration with its unit such as "60 s", or ${word}`, "duration");
   const notation = { name: "duration", write: exactDuration, unlimited: word };
   return noted(input, "duration", notation, ["2 s", word]).transform((written, context) => {
     if (written === word) return Number.POSITIVE_INFINITY;
     const nanoseconds = quantity(parseDuration, written, context);
-    if (nanoseconds === 0) {
-      context.addIssue({ code: "custom", message: `expected a duration longer than 0 s, or ${word}` });
-    }
+    if (nanoseconds === 0) context.addIssue(`expected a duration longer than 0 s, or ${word}`);
     return nanoseconds;
   });
 }
 
 /** A duration that may be negative. */
 export const offset = once(() => {
-  const input = z
-    .union([z.string(), z.literal(0)], expected('a duration with its unit such as "-250 ms"', "duration"))
-    .meta({ title: "signed duration" });
+  const input = textOrZero('a duration with its unit such as "-250 ms"', "duration").meta({ title: "signed duration" });
   return input.transform((written, context) => quantity(parseOffset, written, context));
 });
 
@@ -141,10 +136,7 @@ export function ppm(max: number) {
   return textOrZero('a ratio such as "50 ppm"', "ppm").transform((written, context) => {
     const ratio = quantity(parsePpm, written, context);
     if (Math.abs(ratio) * 1e6 > max) {
-      context.addIssue({
-        code: "custom",
-        message: `expected from -${max} ppm to ${max} ppm, found ${show(written)}`,
-      });
+      context.addIssue(`expected from -${max} ppm to ${max} ppm, found ${show(written)}`);
     }
     return ratio;
   });
@@ -155,10 +147,7 @@ export function factor(min: number, max: number) {
   return z.string(expected('a factor such as "x10"')).transform((written, context) => {
     const value = quantity(parseFactor, written, context);
     if (value < min || value > max) {
-      context.addIssue({
-        code: "custom",
-        message: `expected a factor from x${min} to x${max}, found ${show(written)}`,
-      });
+      context.addIssue(`expected a factor from x${min} to x${max}, found ${show(written)}`);
     }
     return value;
   });
@@ -168,7 +157,7 @@ export function factor(min: number, max: number) {
 export const shareRate = once(() =>
   z.string(expected('a rate such as "5 %/min"')).transform((written, context) => {
     const rate = quantity(parseShareRate, written, context);
-    if (rate === 0) context.addIssue({ code: "custom", message: "expected more than 0 %" });
+    if (rate === 0) context.addIssue("expected more than 0 %");
     return rate;
   }),
 );
@@ -178,16 +167,12 @@ export function size(min: number, max: number, adviceOnRate?: string) {
   const input = textOrZero('a size with its unit such as "64 KiB"', "size");
   return noted(input, "size", { name: "size", write: exactSize }, ["64 B", "4 KiB"]).transform((written, context) => {
     if (adviceOnRate !== undefined && /\/|ps$/.test(String(written))) {
-      context.addIssue({
-        code: "custom",
-        message: `expected a size, found the rate ${show(written)}; ${adviceOnRate}`,
-      });
+      context.addIssue(`expected a size, found the rate ${show(written)}; ${adviceOnRate}`);
       return z.NEVER;
     }
     const bytes = quantity(parseSize, written, context);
     if (bytes < min || bytes > max) {
-      const message = `expected a size from ${min} B to ${max} B, found ${show(written)}`;
-      context.addIssue({ code: "custom", message });
+      context.addIssue(`expected a size from ${min} B to ${max} B, found ${show(written)}`);
     }
     return bytes;
   });
@@ -200,7 +185,7 @@ export const rate = once(() => {
   return noted(input, "rate", notation, ["1 Gbit/s", "unlimited"]).transform((written, context) => {
     if (written === "unlimited") return Number.POSITIVE_INFINITY;
     const bitsPerSecond = quantity(parseRate, written, context);
-    if (bitsPerSecond < 1) context.addIssue({ code: "custom", message: "expected a rate of at least 1 bit/s" });
+    if (bitsPerSecond < 1) context.addIssue("expected a rate of at least 1 bit/s");
     return bitsPerSecond;
   });
 });
@@ -211,8 +196,7 @@ export const speed = once(() =>
     const metresPerSecond = quantity(parseSpeed, written, context);
     // Nothing is faster than light, and what is slower than sound is another unit than was meant.
     if (metresPerSecond < 1e3 || metresPerSecond > 299_792_458) {
-      const message = `expected a speed from 1 km/s to that of light, 299.792458 km/ms, found ${show(written)}`;
-      context.addIssue({ code: "custom", message });
+      context.addIssue(`expected a speed from 1 km/s to that of light, 299.792458 km/ms, found ${show(written)}`);
     }
     return metresPerSecond;
   }),
@@ -240,7 +224,7 @@ export const share = once(() => {
   return noted(input, "fraction", { name: "percentage", write: exactPercent }, ["10 %"]).transform(
     (written, context) => {
       const fraction = quantity(parseFraction, written, context);
-      if (fraction > 1) context.addIssue({ code: "custom", message: `expected at most 100 %, found ${show(written)}` });
+      if (fraction > 1) context.addIssue(`expected at most 100 %, found ${show(written)}`);
       return fraction;
     },
   );
@@ -341,7 +325,7 @@ export function oneOf<const Alternatives extends Record<string, z.ZodType>>(
     if (typeof form !== "string") {
       const message =
         form.found === undefined ? found(form.expected, value) : `expected ${form.expected}, found ${form.found}`;
-      context.addIssue({ code: "custom", message: message + misspeltKey(value, Object.values(forms)) });
+      context.addIssue(message + misspeltKey(value, Object.values(forms)));
       return z.NEVER;
     }
     const result = assertDefined<z.ZodType>(forms[form]).safeParse(value, uncompiled);
@@ -349,6 +333,11 @@ export function oneOf<const Alternatives extends Record<string, z.ZodType>>(
     for (const issue of result.error.issues) context.issues.push({ ...issue, input: value } as z.core.$ZodRawIssue);
     return z.NEVER;
   });
+}
+
+/** One item, or a list of them. `what` and `min` are those of the list. */
+export function oneOrList<Item extends z.ZodType>(item: Item, what: string, min = 1) {
+  return oneOf({ one: item, several: listOf(item, what, min) }, (value) => (Array.isArray(value) ? "several" : "one"));
 }
 
 /** For the end of a message about a mapping that is none of the forms: the key that was most likely meant. */
@@ -510,7 +499,7 @@ function quantity(parse: (text: string) => number, written: string | 0, context:
     return parse(written);
   } catch (error) {
     if (!(error instanceof QuantityError)) throw error;
-    context.addIssue({ code: "custom", message: error.message });
+    context.addIssue(error.message);
     return z.NEVER;
   }
 }

@@ -8,7 +8,7 @@ import { overridePath } from "./override-path.ts";
 import { readScenarioDocument } from "./scenario-document.ts";
 import { ScenarioError, type SourcePosition } from "./scenario-error.ts";
 import { inLongForm, isVarying, longPath } from "./short-forms.ts";
-import { type Entry, show, type Written, type WrittenMapping, writtenAt } from "./written.ts";
+import { type Entry, mapEntry, mappingAt, show, type Written, type WrittenMapping, writtenAt } from "./written.ts";
 
 export interface ScenarioSource {
   /** Path of the scenario file, as messages shall name it. */
@@ -59,7 +59,7 @@ export function layOverBase(
   const baseTree = layOverBase(readMapping(base, readNamed(read, base, place)), read, [...chain, base]);
   const entries = new Map(tree.entries);
   entries.delete("extends");
-  return layOver(baseTree, { ...tree, entries });
+  return withOneForm(baseTree, mergeMappings(baseTree, { ...tree, entries }));
 }
 
 function readMapping(file: string, text: string): WrittenMapping {
@@ -79,10 +79,6 @@ export function asMapping(tree: Written): WrittenMapping {
   throw new ScenarioError(tree.place, `expected a scenario, a mapping with keys such as "name", found ${found}`);
 }
 
-function layOver(base: WrittenMapping, over: WrittenMapping): WrittenMapping {
-  return withOneForm(base, mergeMappings(base, over));
-}
-
 /** Merging key by key would mix the forms of a field that has several. */
 function withOneForm(before: WrittenMapping, after: WrittenMapping): WrittenMapping {
   return withOneJoin(before, withKeptNetwork(before, withOneOverlay(before, after)));
@@ -91,12 +87,6 @@ function withOneForm(before: WrittenMapping, after: WrittenMapping): WrittenMapp
 function withOneOverlay(before: WrittenMapping, after: WrittenMapping): WrittenMapping {
   const old = writtenAt(before, ["cluster", "overlay"]);
   return mapEntry(after, "cluster", (cluster) => mapEntry(cluster, "overlay", (merged) => layeredOverlay(old, merged)));
-}
-
-function mapEntry<Node extends Written>(node: Node, key: string, change: (value: Written) => Written): Node {
-  if (node.kind !== "mapping") return node;
-  const entry = node.entries.get(key);
-  return entry ? { ...node, entries: new Map(node.entries).set(key, { ...entry, value: change(entry.value) }) } : node;
 }
 
 /** The forms of `cluster.join` exclude each other, so a later one replaces an earlier one. */
@@ -173,7 +163,7 @@ export function assign(tree: WrittenMapping, path: readonly string[], value: Wri
 
 /** `[a, b]` as `{ a: {}, b: {} }`. */
 function namesAsKeys(names: Written): WrittenMapping {
-  const empty: WrittenMapping = { kind: "mapping", place: names.place, entries: new Map() };
+  const empty = mappingAt(names.place);
   const entries = (names.kind === "list" ? names.items : [names]).flatMap((item): [string, Entry][] =>
     item.kind === "scalar" ? [[String(item.value), { keyPlace: item.place, value: empty }]] : [],
   );
@@ -202,11 +192,8 @@ function assignWithin(node: Written, path: readonly string[], value: Written, pa
   if (rest.length === 0) {
     layEntry(entries, step, { keyPlace: place, value });
   } else {
-    const empty: WrittenMapping = { kind: "mapping", place, entries: new Map() };
-    entries.set(step, {
-      keyPlace: below?.keyPlace ?? place,
-      value: assignWithin(below?.value ?? empty, rest, value, name),
-    });
+    const inner = assignWithin(below?.value ?? mappingAt(place), rest, value, name);
+    entries.set(step, { keyPlace: below?.keyPlace ?? place, value: inner });
   }
   return { kind: "mapping", place: node.kind === "mapping" ? node.place : place, entries };
 }
@@ -235,12 +222,11 @@ function withKeptNetwork(before: WrittenMapping, after: WrittenMapping): Written
 const otherForms = ["latency", "rtt", "table", "graphml", "generate"];
 
 function withSites(tree: WrittenMapping, { place }: WrittenMapping, entries: [string, Entry][]): WrittenMapping {
-  const empty: WrittenMapping = { kind: "mapping", place, entries: new Map() };
   const set = (parent: WrittenMapping, key: string, value: WrittenMapping): WrittenMapping => ({
     ...parent,
     entries: new Map(parent.entries).set(key, { keyPlace: place, value }),
   });
-  const network = writtenAt(tree, ["network"]) ?? empty;
+  const network = writtenAt(tree, ["network"]) ?? mappingAt(place);
   if (network.kind !== "mapping") return tree;
-  return set(tree, "network", set(network, "sites", { ...empty, entries: new Map(entries) }));
+  return set(tree, "network", set(network, "sites", mappingAt(place, entries)));
 }

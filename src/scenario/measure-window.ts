@@ -1,6 +1,6 @@
 import type { Time } from "../kernel/time.ts";
 import { formatDuration } from "../kernel/units.ts";
-import { type Context, checkBeforeEnd } from "./context.ts";
+import { type Context, checkBeforeEnd, checkWithinRun } from "./context.ts";
 import type { Scenario } from "./scenario.ts";
 import { usualWindowStart } from "./timeline/warm-up.ts";
 import type { FieldPath } from "./written.ts";
@@ -16,13 +16,12 @@ export function checkWindow(
   path: FieldPath,
   context: Context,
 ): void {
-  const { problems, duration, written } = context;
+  const { problems, written } = context;
   checkBeforeEnd(from, [...path, "from"], context);
   if (to === undefined) return;
-  const wrong = (expected: string) =>
-    problems.add([...path, "to"], `expected ${expected}, found ${written([...path, "to"])}`);
-  if (Number.isFinite(to) && to > duration) wrong(`at most the duration of the run, ${written(["duration"])}`);
-  if (to <= from) wrong(`a time after "from", ${formatDuration(from)}`);
+  const at = [...path, "to"];
+  if (Number.isFinite(to)) checkWithinRun(to, at, context);
+  if (to <= from) problems.add(at, `expected a time after "from", ${formatDuration(from)}, found ${written(at)}`);
 }
 
 /** Opens the window after the warm-up. */

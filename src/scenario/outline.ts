@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { assertDefined } from "../kernel/assert.ts";
-import { type Forms, formsOf, itemsOf } from "./fields.ts";
+import { type Forms, formsOf, itemsOf, once } from "./fields.ts";
 import { type Notation, notations } from "./notation.ts";
 import { scenarioSchema } from "./schema.ts";
 
@@ -31,14 +31,8 @@ export type OutlineKind =
       readonly schema: Readonly<Record<string, unknown>>;
     };
 
-/** The outline of a whole scenario. */
-export function scenarioOutline(): Outline {
-  known ??= outlineOf(scenarioSchema);
-  return known;
-}
-
-/** Made when it is first asked for: most runs of the program never do. */
-let known: Outline | undefined;
+/** The outline of a whole scenario. Made when it is first asked for: most runs of the program never do. */
+export const scenarioOutline = once(() => outlineOf(scenarioSchema));
 
 /** What may stand at a path; several where a field has several forms, none where the scenario has no such field. */
 export function outlinesAt(path: readonly string[]): Outline[] {
@@ -142,17 +136,16 @@ function newKindOf(field: z.ZodType): OutlineKind {
     const least = field.def.checks?.find((check) => check instanceof z.core.$ZodCheckMinLength)?._zod.def.minimum ?? 0;
     return { type: "list", item: outlineOf(assertDefined(itemsOf.get(field))), least };
   }
-  let schema: Readonly<Record<string, unknown>> | undefined;
+  const schema = once(() => {
+    const { $schema, description, ...rest } = z.toJSONSchema(field, { io: "input" });
+    return rest;
+  });
   return {
     type: "value",
     notation: notations.get(field),
     /** Made when it is asked for: few need it, and it takes long. */
     get schema() {
-      if (schema === undefined) {
-        const { $schema, description, ...rest } = z.toJSONSchema(field, { io: "input" });
-        schema = rest;
-      }
-      return schema;
+      return schema();
     },
   };
 }

@@ -15,7 +15,7 @@ import { shippedIn } from "./protocol/registry.ts";
 import { writtenOptions } from "./protocol/written-options.ts";
 import type { Scenario } from "./scenario.ts";
 import { impliedFields } from "./version-defaults.ts";
-import { type Written, type WrittenMapping, writtenAt } from "./written.ts";
+import { type Entry, plainValue, type Written, type WrittenMapping, writtenAt } from "./written.ts";
 import { documentOf, type Printed } from "./yaml-text.ts";
 
 /**
@@ -60,7 +60,7 @@ function fill(node: Written, outline: Outline, path: string, origin: string | nu
   const { kind } = outline;
   if (kind.type === "forms") {
     const given = parts(node, path);
-    const form = kind.pick(plainOf(given));
+    const form = kind.pick(plainValue(given));
     return fill(given, assertDefined(kind.forms.get(form as string)), path, origin, root);
   }
   if (node.kind === "list") {
@@ -88,8 +88,7 @@ function fillMapping(
     const value = kind.type === "any keys" ? kind.value : unknown;
     return new Map([...entries].map(([key, entry]) => [key, fill(entry.value, value, pathOf(key), origin, root)]));
   }
-  const keys = new Set(entries.keys());
-  const late = lateDefaults(path, keys, (key) => entries.get(key)?.value, root);
+  const late = lateDefaults(path, entries, root);
   const filled = new Map<string, Printed>();
   for (const [key, field] of kind.fields) {
     const given = entries.get(key)?.value;
@@ -102,40 +101,27 @@ function fillMapping(
   }
   for (const [key, { value }] of entries) {
     const more = kind.more ?? kind.fields.get(listedTwin(key));
-    if (more && !kind.fields.has(key)) filled.set(key, fillMore(key, value, more, pathOf(key), origin, root));
+    if (!more || kind.fields.has(key)) continue;
+    // The values of a swept field are what that field takes.
+    const [swept] = value.kind === "list" ? outlinesAt(overridePath(key)).filter(isPath) : [];
+    filled.set(key, fill(value, swept ?? more, pathOf(key), origin, root));
   }
   return filled;
-}
-
-/** The values of a swept field are what that field takes. */
-function fillMore(
-  key: string,
-  node: Written,
-  outline: Outline,
-  path: string,
-  origin: string | null,
-  root: Root,
-): Printed {
-  const [field] = node.kind === "list" ? outlinesAt(overridePath(key)).filter(isPath) : [];
-  return fill(node, field ?? outline, path, origin, root);
 }
 
 const unknown: Outline = {
   description: "",
   required: false,
   default: undefined,
-
   kind: { type: "value", notation: undefined, schema: {} },
 };
 
-type Siblings = (key: string) => Written | undefined;
-
 type LateDefaults = ReadonlyMap<string, { readonly value: unknown; readonly origin: string }>;
 
-function lateStart(given: Siblings, overlay: Written | undefined): LateDefaults {
+function lateStart(given: ReadonlyMap<string, Entry>, overlay: Written | undefined): LateDefaults {
   const isFixed = overlay !== undefined && (overlay.kind !== "scalar" || overlay.value !== defaults.overlay);
-  const { ids, listen } = startDefaults(isFixed || given("connections") !== undefined);
-  const as = given("as");
+  const { ids, listen } = startDefaults(isFixed || given.has("connections"));
+  const as = given.get("as")?.value;
   const isNew = as?.kind !== "scalar" || as.value === "new";
   return new Map([
     ["ids", { value: isNew ? ids : undefined, origin: "default" }],
@@ -144,24 +130,19 @@ function lateStart(given: Siblings, overlay: Written | undefined): LateDefaults 
 }
 
 /** What is filled in only once it is known what else was written. */
-function lateDefaults(
-  path: string,
-  keys: ReadonlySet<string>,
-  given: Siblings,
-  { tree, scenario }: Root,
-): LateDefaults {
+function lateDefaults(path: string, given: ReadonlyMap<string, Entry>, { tree, scenario }: Root): LateDefaults {
   const byDefault = (key: string, value: unknown) => new Map([[key, { value, origin: "default" }]]);
   const rules = rulesOf(scenario);
   if (path === "") {
     const workload = byDefault("workload", rules.usualWorkload(scenario));
-    return keys.has("seeds") ? workload : new Map([...workload, ...byDefault("seed", defaults.seed)]);
+    return given.has("seeds") ? workload : new Map([...workload, ...byDefault("seed", defaults.seed)]);
   }
-  if (path === "cluster" && !keys.has("groups")) return byDefault("placement", defaults.placement);
+  if (path === "cluster" && !given.has("groups")) return byDefault("placement", defaults.placement);
   if (path === "cluster.overlay") return byDefault("seed", defaultsOf(tree).overlaySeed);
   const ofLibrary = libraryDefaultsAt(path, scenario);
   if (path === "cluster.start" && ofLibrary === null && rules.assignsIds)
     return lateStart(given, writtenAt(tree, ["cluster", "overlay"]));
-  if (path === "network.sites" && !keys.has("rtt") && !keys.has("table"))
+  if (path === "network.sites" && !given.has("rtt") && !given.has("table"))
     return byDefault("names", [defaults.siteName]);
   const { preset } = scenario.protocol;
   const supplied =
@@ -179,14 +160,4 @@ function parts(node: Written, path: string): Written {
   if (node.kind !== "scalar") return node;
   if (path === "network.transport") return writtenValue({ kind: node.value });
   return path === "workload[].use" ? writtenValue({ version: node.value }) : node;
-}
-
-/** Converts just enough of a value to tell which form it has. */
-function plainOf(node: Written): unknown {
-  if (node.kind === "scalar") return node.value;
-  return node.kind === "list"
-    ? []
-    : Object.fromEntries(
-        [...node.entries].map(([key, { value }]) => [key, value.kind === "scalar" ? value.value : key]),
-      );
 }

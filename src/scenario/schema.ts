@@ -13,6 +13,7 @@ import {
   listOf,
   mapping,
   oneOf,
+  oneOrList,
   paragraphs,
   pattern,
   positiveDuration,
@@ -113,10 +114,7 @@ export const scenarioSchema = mapping({
     bin: positiveDurationOr("auto")
       .prefault(defaults.bin)
       .describe("Bin width of time series. `auto` is 1 s, widened to keep at most 10,800 bins."),
-    keys: oneOf(
-      { one: text("a pattern of keys"), several: listOf(text("a pattern of keys"), "a list of patterns", 1) },
-      (value) => (Array.isArray(value) ? "several" : "one"),
-    )
+    keys: oneOrList(text("a pattern of keys"), "a list of patterns")
       .exactOptional()
       .describe(
         'Patterns of the keys whose dissemination is measured; `"*"` for all. By default, your own (metrics.md#which-keys-are-measured).',
@@ -148,10 +146,7 @@ export const scenarioSchema = mapping({
   })
     .exactOptional()
     .describe("How runs are compared with the recorded baseline; by default, they must be exactly the same."),
-  scorecard: oneOf(
-    { one: text("the name of a metric"), several: listOf(text("the name of a metric"), "a list of metrics") },
-    (value) => (Array.isArray(value) ? "several" : "one"),
-  )
+  scorecard: oneOrList(text("the name of a metric"), "a list of metrics", 0)
     .exactOptional()
     .describe("Extra scorecard rows, such as `[hops.max]` (metrics.md#the-scorecard)."),
   charts: chartsSchema.exactOptional().describe("What `run`, `compare` and `sweep` draw, and how."),

@@ -1,7 +1,7 @@
 // Each layer is expanded before it is merged, so that one form overrides the other and nothing later sees a short one.
 
 import { ScenarioError } from "./scenario-error.ts";
-import { type Entry, show, type Written } from "./written.ts";
+import { type Entry, mappingAt, show, type Written } from "./written.ts";
 
 interface ShortForm {
   readonly short: string;
@@ -57,7 +57,7 @@ export function inLongForm(node: Written, path: readonly string[] = []): Written
     const entry = (key: string, value = node.value) => [key, { keyPlace: place, value: { ...node, value } }] as const;
     const implied = Object.entries(form.implies ?? {}).map(([key, value]) => entry(key, value));
     const own = form.long.map((long) => entry(long.slice(here.length + 1)));
-    return { kind: "mapping", place, entries: new Map([...own, ...implied]) };
+    return mappingAt(place, [...own, ...implied]);
   }
   const leadsToShortForm = path.length === 0 || shortForms.some(({ short }) => short.startsWith(`${here}.`));
   if (!leadsToShortForm && !isVarying(path) && !/^(?:explore|sweep\.together)$/.test(here)) return node;
@@ -74,7 +74,7 @@ export function inLongForm(node: Written, path: readonly string[] = []): Written
     const long = key.includes(".") ? undefined : shortKeys.get(short);
     if (long === undefined) continue;
     const [name = "", field = ""] = long.split(".").slice(path.length);
-    const { keyPlace, value: section } = entries.get(name) ?? { ...entry, value: emptyAt(entry.value) };
+    const { keyPlace, value: section } = entries.get(name) ?? { ...entry, value: mappingAt(entry.value.place) };
     // A section that is no mapping cannot take the value, and is reported as it stands.
     if (section.kind !== "mapping") continue;
     if (section.entries.has(field)) throw bothForms(entry, short, long);
@@ -82,10 +82,6 @@ export function inLongForm(node: Written, path: readonly string[] = []): Written
     entries.set(name, { keyPlace, value: { ...section, entries: new Map(section.entries).set(field, entry) } });
   }
   return { ...node, entries };
-}
-
-function emptyAt({ place }: Written): Written {
-  return { kind: "mapping", place, entries: new Map() };
 }
 
 function bothForms({ keyPlace }: Entry, short: string, long: string): ScenarioError {

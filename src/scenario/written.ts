@@ -47,6 +47,17 @@ export function placeOf(tree: Written, path: FieldPath): SourcePosition {
   return writtenAt(tree, path.slice(0, length))?.place ?? tree.place;
 }
 
+/** The node with the value under `key` changed; as it is, unless it is a mapping that has this key. */
+export function mapEntry<Node extends Written>(node: Node, key: string, change: (value: Written) => Written): Node {
+  if (node.kind !== "mapping") return node;
+  const entry = node.entries.get(key);
+  return entry ? { ...node, entries: new Map(node.entries).set(key, { ...entry, value: change(entry.value) }) } : node;
+}
+
+export function mappingAt(place: SourcePosition, entries: Iterable<readonly [string, Entry]> = []): WrittenMapping {
+  return { kind: "mapping", place, entries: new Map(entries) };
+}
+
 /** The tree as plain values. Objects have no prototype, so that a key `__proto__` is a key like any other. */
 export function plainValue(node: Written): unknown {
   switch (node.kind) {

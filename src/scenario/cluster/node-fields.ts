@@ -1,4 +1,4 @@
-import { listOf, once, oneOf, text, whole } from "../fields.ts";
+import { once, oneOf, oneOrList, text, whole } from "../fields.ts";
 
 export const maxNodes = 200_000;
 
@@ -14,8 +14,4 @@ export const nodeName = once(() =>
   ).describe("A node id, or the name of a group, a site or a region, meaning all its nodes, or `all`."),
 );
 
-export const nodeNames = once(() =>
-  oneOf({ one: nodeName(), several: listOf(nodeName(), "a list of nodes", 1) }, (value) =>
-    Array.isArray(value) ? "several" : "one",
-  ),
-);
+export const nodeNames = once(() => oneOrList(nodeName(), "a list of nodes"));

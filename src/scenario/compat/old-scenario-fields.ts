@@ -1,6 +1,6 @@
 import { cockroach } from "../cockroach/registration.ts";
 import { shippedWith } from "../protocol/registry.ts";
-import { type Entry, type Written, type WrittenMapping, writtenAt } from "../written.ts";
+import { type Entry, mapEntry, mappingAt, type Written, type WrittenMapping, writtenAt } from "../written.ts";
 
 /** They stood beside `use` in an item of the workload, and are now options within it. */
 const besideUse: readonly string[] = ["storesPerNode", "storeSize"];
@@ -10,12 +10,12 @@ const besideUse: readonly string[] = ["storesPerNode", "storeSize"];
  * An old field wins over the present one, since both are there only when an old `--set` meets a newer file.
  */
 export function withPresentFields(tree: WrittenMapping): WrittenMapping {
-  const withWorkload = changedEntry(tree, "workload", (workload) =>
+  const withWorkload = mapEntry(tree, "workload", (workload) =>
     workload.kind === "list" ? { ...workload, items: workload.items.map(withOptionsInUse) } : workload,
   );
   const sections = hasMemberLists(tree) ? [] : ["expect", "scorecard", "baseline", "tune", "explore", "sweep"];
-  const present = changedEntry(withWorkload, "sweep", withMetrics);
-  return sections.reduce((all, key) => changedEntry(all, key, (node) => withClosed(node, key === "sweep")), present);
+  const present = mapEntry(withWorkload, "sweep", withMetrics);
+  return sections.reduce((all, key) => mapEntry(all, key, (node) => withClosed(node, key === "sweep")), present);
 }
 
 function hasMemberLists(tree: WrittenMapping): boolean {
@@ -50,10 +50,10 @@ function withOptionsInUse(item: Written): Written {
   const moved = all.filter(([key]) => besideUse.includes(key));
   if (moved.length === 0) return item;
   const rest = { ...item, entries: new Map(all.filter((entry) => !moved.includes(entry))) };
-  return changedEntry(rest, "use", (use) => {
+  return mapEntry(rest, "use", (use) => {
     const version: [string, Entry] = ["version", { keyPlace: use.place, value: use }];
     const options = use.kind === "mapping" ? [...use.entries] : [version];
-    return { kind: "mapping", place: use.place, entries: new Map([...options, ...moved]) };
+    return mappingAt(use.place, [...options, ...moved]);
   });
 }
 
@@ -63,10 +63,4 @@ function withMetrics(sweep: Written): Written {
   const entries = new Map(sweep.entries).set("metrics", figures);
   entries.delete("figures");
   return { ...sweep, entries };
-}
-
-function changedEntry(mapping: WrittenMapping, key: string, change: (value: Written) => Written): WrittenMapping {
-  const entry = mapping.entries.get(key);
-  if (entry === undefined) return mapping;
-  return { ...mapping, entries: new Map(mapping.entries).set(key, { ...entry, value: change(entry.value) }) };
 }

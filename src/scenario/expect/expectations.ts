@@ -11,10 +11,9 @@ import { suggestion } from "../nearest-name.ts";
 import { publishedKeys } from "../protocol/choice.ts";
 import { shippedIn } from "../protocol/registry.ts";
 import type { Scenario } from "../scenario.ts";
-import { checkKeys, type KeyForm } from "../workload/published-keys.ts";
+import { checkKeys } from "../workload/published-keys.ts";
 import type { FieldPath } from "../written.ts";
-import type { DeclaredExpectations } from "./schema.ts";
-import { expectedMetric } from "./schema.ts";
+import { type DeclaredExpectations, expectedMetric } from "./schema.ts";
 import type { Expectation, Scope } from "./settings.ts";
 
 type OfMetric = Exclude<DeclaredExpectations["bytes.total"], undefined>;
@@ -35,7 +34,18 @@ export function resolveExpectations(
   names: NodeNames,
   context: Context,
 ): Expectation[] {
-  const keys = publishedKeys(scenario);
+  const published = publishedKeys(scenario);
+  const scopeOf = (expectation: DeclaredExpectation, metric: Metric, path: FieldPath): Scope => {
+    const { keys, nodes } = withoutNeedlessKeys(expectation, metric.name);
+    if (keys !== undefined) checkKeys(keys, published, [...path, "keys"], context.problems);
+    checkWindow(expectation, path, context);
+    const found = nodes === undefined ? null : names.findAll(nodes, [...path, "nodes"]);
+    return {
+      keys: keys ?? null,
+      nodes: found?.length === scenario.cluster.nodes.length ? null : found,
+      ...windowOf(expectation, metric, scenario),
+    };
+  };
   const seen = new Map<string, string>();
   return byMetric(declared).flatMap(([steps, expectations]) => {
     const path: FieldPath = ["expect", ...steps];
@@ -51,15 +61,7 @@ export function resolveExpectations(
     return [expectations].flat().map((expectation, index): Expectation => {
       const at = several ? [...path, index] : path;
       checkBounds(expectation, metric, at, context);
-      const scope = resolveScope(
-        withoutNeedlessKeys(expectation, metric.name),
-        windowOf(expectation, metric, scenario),
-        at,
-        keys,
-        names,
-        scenario,
-        context,
-      );
+      const scope = scopeOf(expectation, metric, at);
       const { over, min = null, max = null, share } = expectation;
       const id = JSON.stringify([metric.name, over, scope, share]);
       const [name, earlier] = [steps.join("."), seen.get(id)];
@@ -95,27 +97,6 @@ function lackedByPreset(name: string, { protocol }: Scenario): string | null {
 function windowOf({ from, to }: DeclaredExpectation, metric: Metric, scenario: Scenario): Pick<Scope, "from" | "to"> {
   if (from === undefined && to === undefined && metric.qualifiers.includes("window")) return measureWindow(scenario);
   return { from: from ?? 0, to: to ?? Number.POSITIVE_INFINITY };
-}
-
-function resolveScope(
-  expectation: DeclaredExpectation,
-  window: Pick<Scope, "from" | "to">,
-  path: FieldPath,
-  published: readonly KeyForm[],
-  names: NodeNames,
-  { cluster }: Scenario,
-  context: Context,
-): Scope {
-  const { keys, nodes } = expectation;
-  const { problems } = context;
-  if (keys !== undefined) checkKeys(keys, published, [...path, "keys"], problems);
-  checkWindow(expectation, path, context);
-  const found = nodes === undefined ? null : names.findAll(nodes, [...path, "nodes"]);
-  return {
-    keys: keys ?? null,
-    nodes: found?.length === cluster.nodes.length ? null : found,
-    ...window,
-  };
 }
 
 /** `keys: "*"` says nothing about a metric that covers all keys in any case. */

@@ -9,12 +9,12 @@ import {
   duration,
   enumOf,
   isMapping,
-  listOf,
   mapping,
   mappingAndMore,
   nonNegative,
   once,
   oneOf,
+  oneOrList,
   paragraphs,
   positiveDurationOr,
   share,
@@ -84,10 +84,7 @@ const metricFields = once(() => {
 const kinds = new Map<string, ReturnType<typeof kindOf>>();
 
 function kindOf(metric: Metric) {
-  const one = expectation(metric);
-  return oneOf({ one, several: listOf(one, "a list of expectations", 1) }, (value) =>
-    Array.isArray(value) ? "several" : "one",
-  ).exactOptional();
+  return oneOrList(expectation(metric), "a list of expectations").exactOptional();
 }
 
 function fieldOf(metric: Metric) {

@@ -1,14 +1,18 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Distribution } from "../distribution.ts";
-import type { Fault } from "./settings.ts";
+import type { Fault, FaultTimes } from "./settings.ts";
 
 /** When the last consequence of a fault is over. A node that is gone for good is none: the others are the cluster. */
 export function lastEffectOf(fault: Fault): Time {
   if (fault.kind === "churn") return fault.until + longestOutage(fault.down);
-  const begins = fault.at + fault.within + (fault.every ?? 0) * (fault.times - 1);
+  const begins = lastBeginning(fault);
   if (fault.kind === "heal") return begins;
   if ("for" in fault) return begins + fault.for + spanOf(fault);
   return begins + spanOf(fault) + ("drain" in fault ? fault.drain : 0) + (fault.restart ?? 0);
+}
+
+export function lastBeginning({ at, within, every, times }: FaultTimes): Time {
+  return at + within + (times - 1) * (every ?? 0);
 }
 
 /** Whether nothing will end a fault that acts at `time`, given all `faults` of the scenario. */

@@ -15,6 +15,7 @@ import {
   offset,
   once,
   oneOf,
+  oneOrList,
   positiveDuration,
   positiveDurationOr,
   ppm,
@@ -36,12 +37,11 @@ export function faultFields() {
     .describe(
       "Time from one node's fault to the next node's, in listed order (by id within a group); by default none.",
     );
-  const memory = enumOf("lost", "kept")
-    .exactOptional()
-    .describe("Whether stored values survive a `restart` (default: `lost`). Connections close either way.");
   const back = {
     restart: positiveDuration().exactOptional().describe("Downtime (default: the rest of the run)."),
-    memory,
+    memory: enumOf("lost", "kept")
+      .exactOptional()
+      .describe("Whether stored values survive a `restart` (default: `lost`). Connections close either way."),
   };
   const lasts = {
     for: positiveDurationOr("never").exactOptional().describe("Duration (default: the rest of the run)."),
@@ -67,10 +67,9 @@ export function faultFields() {
       ...lasts,
     }),
     heal: mapping({
-      heal: oneOf(
-        { name: text("the name of a partition"), names: listOf(text("the name of a partition"), "a list of names", 1) },
-        (value) => (Array.isArray(value) ? "names" : "name"),
-      ).describe("Partitions to end, by `name`, or `all`."),
+      heal: oneOrList(text("the name of a partition"), "a list of names").describe(
+        "Partitions to end, by `name`, or `all`.",
+      ),
       ...timeFields(),
     }),
     crash: mapping({
@@ -218,6 +217,6 @@ const countOrShare = () =>
   );
 
 const drawnShare = share().transform((share, context) => {
-  if (share === 0) context.addIssue({ code: "custom", message: "expected more than 0 %" });
+  if (share === 0) context.addIssue("expected more than 0 %");
   return { share };
 });

@@ -4,16 +4,15 @@ import { formatDuration } from "../../kernel/units.ts";
 import type { NodeNames } from "../cluster/node-names.ts";
 import type { NamedNodes } from "../cluster/node-words.ts";
 import type { NodePlace } from "../cluster/settings.ts";
-import { type Context, checkBeforeEnd } from "../context.ts";
+import { type Context, checkBeforeEnd, checkWithinRun } from "../context.ts";
 import { checkDrawn } from "../distribution.ts";
 import { messageMarks } from "../message-marks.ts";
 import type { ReadFileAt } from "../named-file.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { NetworkSettings } from "../network/settings.ts";
 import { type FieldPath, show } from "../written.ts";
-import { isEndless } from "./fault-end.ts";
+import { isEndless, lastBeginning } from "./fault-end.ts";
 import { maxTimes } from "./fault-fields.ts";
-import { actionOf } from "./kinds.ts";
 import { resolveLinkFault } from "./link-faults.ts";
 import { parseOutages } from "./outage-table.ts";
 import type { DeclaredFault } from "./schema.ts";
@@ -160,15 +159,12 @@ class Resolver {
       );
     }
     const back = { each, restart, memory: memory ?? ("lost" as const) };
-    return "crash" in declared
-      ? { kind: "crash", ...times, nodes: this.#affected(declared.crash, [...path, "crash"], each), ...back }
-      : {
-          kind: "stop",
-          ...times,
-          nodes: this.#affected(declared.stop, [...path, "stop"], each),
-          drain: declared.drain,
-          ...back,
-        };
+    if ("crash" in declared) {
+      const nodes = this.#affected(declared.crash, [...path, "crash"], each);
+      return { kind: "crash", ...times, nodes, ...back };
+    }
+    const nodes = this.#affected(declared.stop, [...path, "stop"], each);
+    return { kind: "stop", ...times, nodes, drain: declared.drain, ...back };
   }
 
   #times({ at, every, times, until }: DeclaredTimes, path: FieldPath): FaultTimes {
@@ -218,14 +214,11 @@ class Resolver {
     if (Array.isArray(partition)) {
       return { kind: "partition" as const, ...shared, sides: this.#sides(partition, place) };
     }
-    const { from, to } = partition;
-    const [senders, receivers] = [
-      this.#names.findAll(from, [...place, "from"]),
-      this.#names.findAll(to, [...place, "to"]),
-    ];
-    const both = senders.find((id) => receivers.includes(id));
+    const from = this.#names.findAll(partition.from, [...place, "from"]);
+    const to = this.#names.findAll(partition.to, [...place, "to"]);
+    const both = from.find((id) => to.includes(id));
     if (both !== undefined) this.#context.problems.add([...place, "to"], `node ${both} is on both sides`);
-    return { kind: "one-way" as const, ...shared, from: senders, to: receivers };
+    return { kind: "one-way" as const, ...shared, from, to };
   }
 
   #sides(declared: readonly DeclaredSide[], path: FieldPath): (readonly number[])[] {
@@ -234,7 +227,9 @@ class Resolver {
       const ids = new Set<number>();
       for (const [index, name] of [members].flat().entries()) {
         const place = Array.isArray(members) ? [...path, side, index] : [...path, side];
-        const found = this.#isRest(name) ? this.#rest(declared.flat(), place) : this.#names.find(name, place);
+        const found = this.#isKeyword(name, "rest")
+          ? this.#rest(declared.flat(), place)
+          : this.#names.find(name, place);
         const shared = found.find((id) => taken.has(id));
         if (shared !== undefined) this.#context.problems.add(place, `node ${shared} is already on another side`);
         for (const id of found) ids.add(id);
@@ -253,9 +248,9 @@ class Resolver {
     return sides;
   }
 
-  /** A group or site called `rest` keeps its meaning. */
-  #isRest(name: string | number): boolean {
-    return name === "rest" && typeof this.#names.seek(name) === "string";
+  /** A group or site of the same name keeps its meaning. */
+  #isKeyword(name: unknown, ...keywords: string[]): boolean {
+    return typeof name === "string" && keywords.includes(name) && typeof this.#names.seek(name) === "string";
   }
 
   #rest(named: readonly (string | number)[], path: FieldPath): readonly number[] {
@@ -314,11 +309,7 @@ class Resolver {
     if (Array.isArray(declared) && each > 0) {
       return [...new Set(declared.flatMap((name, index) => this.#names.find(name, [...path, index])))];
     }
-    if (
-      typeof declared === "string" &&
-      /^(?:hubs?|random)$/.test(declared) &&
-      typeof this.#names.seek(declared) === "string"
-    ) {
+    if (this.#isKeyword(declared, "hub", "hubs", "random")) {
       this.#context.problems.add(path, `say how many, as in { ${declared === "random" ? declared : "hubs"}: 1 }`);
       return [];
     }
@@ -351,12 +342,11 @@ class Resolver {
 }
 
 /** An end must lie between a beginning and the end of the run. */
-function checkWithin(until: Time, from: Time, path: FieldPath, { problems, duration, written }: Context): void {
-  if (until > duration) {
-    problems.add(path, `expected at most the duration of the run, ${written(["duration"])}, found ${written(path)}`);
-  } else if (until <= from) {
+function checkWithin(until: Time, from: Time, path: FieldPath, context: Context): void {
+  const { problems, duration, written } = context;
+  checkWithinRun(until, path, context);
+  if (until <= Math.min(from, duration))
     problems.add(path, `expected a time after the first one, found ${written(path)}`);
-  }
 }
 
 /** An outage at a stated time of nodes that are all down by then is a mistake. Replayed ones, in lists, may overlap. */
@@ -391,7 +381,7 @@ interface End {
 
 /** Each time that a fault takes named nodes down at stated times. */
 function statedOutages(fault: Fault): { at: Time; kind: string; ends: End[] }[] {
-  if (!isOutage(fault) || fault.within > 0 || "random" in fault.nodes) return [];
+  if (!("restart" in fault) || fault.within > 0 || "random" in fault.nodes) return [];
   const { kind, nodes, each, restart } = fault;
   const times = Math.min(fault.times, Math.ceil(maxEnds / Math.max(1, nodes.length)));
   return Array.from({ length: times }, (_, time) => {
@@ -406,15 +396,6 @@ function statedOutages(fault: Fault): { at: Time; kind: string; ends: End[] }[] 
 
 /** For a fault that recurs very often, only this many occurrences are checked. */
 const maxEnds = 100_000;
-
-/** A fault that ends processes. */
-function isOutage(fault: Fault): fault is Extract<Fault, { restart: unknown }> {
-  return actionOf(fault) === "stops" && "restart" in fault;
-}
-
-function lastBeginning({ at, within, every, times }: FaultTimes): Time {
-  return at + within + (times - 1) * (every ?? 0);
-}
 
 /** From the first node to the last, where it is one after the other; a node that stops takes its time for it. */
 function steps(fault: Fault): Duration {

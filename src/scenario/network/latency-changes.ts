@@ -142,28 +142,22 @@ class ChangeReader {
   #latency(row: TableRow): Duration {
     const latency = readLatency(this.#table.number(row, "latency", this.#unit === 1), this.#unit ?? millisecond);
     if (latency !== undefined && (latency ?? 0) <= longest) return latency ?? 0;
-    return this.#wrong(row, "latency", "expected a latency in milliseconds, or with its unit");
+    const text = this.#table.text(row, "latency");
+    const problem = `expected a latency in milliseconds, or with its unit, found ${text === "" ? "nothing" : show(text)}`;
+    return failAt(row, this.#table.index("latency"), problem);
   }
 
   #site(row: TableRow, column: "from" | "to"): number {
     const text = this.#table.text(row, column);
     const site = this.#find(text) < 0 ? this.#find(siteNameOf(text)) : this.#find(text);
     if (site >= 0) return site;
-    return failAt(
-      row,
-      this.#table.index(column),
-      `no site is called ${show(text)}${suggestion(text, linkEndNames(this.#options.network))}`,
-    );
+    const hint = suggestion(text, linkEndNames(this.#options.network));
+    return failAt(row, this.#table.index(column), `no site is called ${show(text)}${hint}`);
   }
 
   #checkLink(row: TableRow, from: number, to: number): void {
     const problem = whyNoLink(this.#options.network, from, to);
     if (problem !== null) failAt(row, this.#table.index("from"), problem);
-  }
-
-  #wrong(row: TableRow, column: Column, expected: string): never {
-    const text = this.#table.text(row, column);
-    return failAt(row, this.#table.index(column), `${expected}, found ${text === "" ? "nothing" : show(text)}`);
   }
 }
 

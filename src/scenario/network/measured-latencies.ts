@@ -34,12 +34,11 @@ const kind: TableKind<Column> = {
 export function parseLatencies(source: ScenarioFile): Quantile[] {
   const table = new HeadedTable(source, kind);
   const rows = [...table.rows()];
-  if (rows.length === 0) failAt(table.header, 0, "expected values below the header, found none");
   const isTable = table.index("quantile") >= 0;
   const unit = unitIn(table.heading("ms")) ?? millisecond;
   const read = (row: TableRow, column: Column) => valueIn(table, row, column, unit);
   const values = isTable ? [] : rows.flatMap((row) => read(row, "ms") ?? []);
-  if (!isTable && values.length === 0) failAt(table.header, 0, "expected values below the header, found none");
+  if ((isTable ? rows : values).length === 0) failAt(table.header, 0, "expected values below the header, found none");
   const quantiles = isTable ? readQuantiles(table, rows, read) : quantilesOf(values);
   const mean = meanOf(quantiles);
   if (mean === 0) failAt(assertDefined(rows[0]), 0, "expected latencies that are not all 0");

@@ -22,8 +22,8 @@ export function resolveNetwork(
     readonly timers: ProtocolChoice["timers"];
   },
 ): NetworkSettings {
-  const { readFileAt, context, timers: usual } = resolved;
-  const { problems, written } = context;
+  const { sites, readFileAt, context, timers: usual } = resolved;
+  const { problems, written, duration } = context;
   const { heartbeat = usual.heartbeat, silence } = declared.keepalive;
   const path = ["network", "keepalive", "silence"];
   if (silence < heartbeat) {
@@ -40,7 +40,6 @@ export function resolveNetwork(
     slowStartAfterIdle,
     ...rest
   } = declared;
-  const { sites } = resolved;
   const { regions } = sites;
   const stated = { sites: sites.names, ...(regions && { regions }), latency: sites.latency, links: sites.links };
   const described = resolveLinks(declared.links, { network: stated, readFileAt, problems });
@@ -53,7 +52,9 @@ export function resolveNetwork(
       ["network", "buffer"],
       "does not go with `congestionWindow: none`, which imitates Shadow: TCP could not slow down for a full buffer",
     );
-  const changed = latencyChanges === undefined ? null : resolveChanges(stated, readFileAt, context);
+  const readChanges = () =>
+    parseLatencyChanges(readFileAt(["network", "latencyChanges"]), { network: stated, duration });
+  const changed = latencyChanges === undefined ? null : problems.attempt(readChanges, null);
   return {
     ...rest,
     ...(buffer !== "unlimited" && { buffer }),
@@ -89,15 +90,6 @@ function siteHosts({ hosts = [] }: Sites, { written }: Context): Pick<NetworkSet
     return Object.keys(own).length === 0 ? [] : [{ site, ...own }];
   });
   return left.length === 0 ? {} : { siteHosts: left };
-}
-
-function resolveChanges(
-  network: Linked,
-  readFileAt: ReadFileAt,
-  { duration, problems }: Context,
-): ReturnType<typeof parseLatencyChanges> | null {
-  const path = ["network", "latencyChanges"];
-  return problems.attempt(() => parseLatencyChanges(readFileAt(path), { network, duration }), null);
 }
 
 /**

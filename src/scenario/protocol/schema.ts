@@ -44,6 +44,10 @@ function optionField(spec: OptionSpec): z.ZodType {
   }
 }
 
+const membership = boolean()
+  .exactOptional()
+  .describe("Measures membership and failure detection, which your code must report. By default false.");
+
 /** `protocol` with a user's module. */
 const moduleSchema = mapping(
   {
@@ -51,9 +55,7 @@ const moduleSchema = mapping(
       "File, relative to this one, whose default export is a protocol (protocols.md). It runs only with `--allow-code`.",
     ),
     options: moduleOptions().exactOptional().describe("The module's options."),
-    membership: boolean()
-      .exactOptional()
-      .describe("Measures membership and failure detection, which your code must report. By default false."),
+    membership,
   },
   new Map([["preset", 'expected either "preset" or "module", found both; an empty "preset:" removes that of a base']]),
 );
@@ -67,9 +69,7 @@ const programSchema = mapping(
     options: moduleOptions()
       .exactOptional()
       .describe("The program's `host.options`; `{node}`, `{group}` and `{site}` are substituted."),
-    membership: boolean()
-      .exactOptional()
-      .describe("Measures membership and failure detection, which your code must report. By default false."),
+    membership,
   },
   new Map(
     ["preset", "module"].map((key) => [

@@ -2,7 +2,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { logBetween } from "../../kernel/distributions.ts";
 import { parseDuration, parseFactor, parseFraction, parseRate, parseSize } from "../../kernel/units.ts";
 import type { Problems } from "../problems.ts";
-import { type FieldPath, show, type Written, type WrittenMapping, writtenAt } from "../written.ts";
+import { type FieldPath, plainValue, show, type Written, type WrittenMapping, writtenAt } from "../written.ts";
 import type { DeclaredRange } from "./schema.ts";
 
 /** What a number on an axis counts, as with metrics, or bits per second. */
@@ -217,5 +217,5 @@ function scalarOf(node: Written): string | number | boolean | null {
 }
 
 function shown(node: Written): string {
-  return node.kind === "scalar" ? show(node.value) : node.kind === "list" ? "a list" : "a mapping";
+  return show(plainValue(node));
 }

@@ -133,10 +133,9 @@ function singleAxis(
 ): DrawnAxis | null {
   const { tree, problems, add, sample } = context;
   const at: FieldPath = ["sweep", path];
-  if (Array.isArray(declared)) {
-    const values = listedValues(tree, at);
-    return axisOf({ name: path, paths: [path], rows: values.map((value) => [value]), labels: null }, [path], context);
-  }
+  const axisWith = (values: readonly LevelValue[], scale?: "log") =>
+    axisOf({ name: path, paths: [path], rows: values.map((value) => [value]), labels: null, scale }, [path], context);
+  if (Array.isArray(declared)) return axisWith(listedValues(tree, at));
   // One that says linear may still multiply from level to level.
   const scale = (declared as DeclaredRange).scale === "log" ? "log" : undefined;
   const whole = outlinesAt(overridePath(path)).some(isWhole);
@@ -147,12 +146,7 @@ function singleAxis(
     return add([path], 'expected how many levels, "values" or "step": only random samples can do without');
   }
   // Several values may round to the same integer.
-  const distinct = withoutRepeats(values);
-  const axis = axisOf(
-    { name: path, paths: [path], rows: distinct.map((value) => [value]), labels: null, ...(scale && { scale }) },
-    [path],
-    context,
-  );
+  const axis = axisWith(withoutRepeats(values), scale);
   if (axis === null || range.values !== null) return axis;
   const places = new Map(axis.levels.map(({ values: [text] }, index) => [text, index]));
   return { ...axis, draws: values.map(({ written }) => assertDefined(places.get(yamlOf(plainValue(written))))) };
@@ -198,7 +192,7 @@ interface AxisParts {
   readonly rows: readonly (readonly LevelValue[])[];
   readonly labels: readonly string[] | null;
   /** The scale that a range specifies. If absent, it is inferred from the levels. */
-  readonly scale?: "linear" | "log";
+  readonly scale?: "log" | undefined;
 }
 
 function axisOf(

@@ -84,26 +84,20 @@ export function rhythmOf(scenario: Scenario, timing: Timing): Rhythm {
         .map((volume) => ({
           keys: item.infos.map(({ key }) => key),
           at: item.at,
-          transient: transientOf(
-            volume,
-            item.burst ? (item.burst.count - 1) * item.burst.spacing : 0,
-            scenario,
-            timing,
-          ),
+          transient: transientOf(volume, scenario, timing),
         })),
     ),
   };
 }
 
 function transientOf(
-  { at, every, phases, ttl }: Volume,
-  burst: Duration,
+  { at, every, phases, ttl, burstLength }: Volume,
   { protocol, warmup }: Scenario,
   { sendsOnce }: Timing,
 ): Opening["transient"] {
   // Other protocols may send all that a node holds again and again, so their traffic grows until every key exists.
   const resends = !isCockroach(protocol);
-  if (every === null) return { until: at + burst, lingers: resends ? ttl : 0, isOneOff: true };
+  if (every === null) return { until: at + burstLength, lingers: resends ? ttl : 0, isOneOff: true };
   if (resends) return { until: at + (phases > 1 && !sendsOnce ? every : 0), lingers: 0, isOneOff: false };
   // In an idle cluster, traffic builds up for as long as one update takes. The end of the first period shows how long.
   return warmup === undefined ? null : { until: at + every, lingers: -every, isOneOff: false };

@@ -1,12 +1,10 @@
 import type * as z from "zod";
-import { enumOf, isMapping, listOf, mappingAndMore, oneOf, paragraphs, text, whole } from "../fields.ts";
+import { enumOf, isMapping, mappingAndMore, oneOf, oneOrList, paragraphs, text, whole } from "../fields.ts";
 import { levels } from "../sweep/schema.ts";
 
-const metrics = () =>
-  oneOf(
-    { one: text("the name of a metric"), several: listOf(text("the name of a metric"), "a list of metrics", 1) },
-    (value) => (Array.isArray(value) ? "several" : "one"),
-  );
+const objectives = oneOrList(text("the name of a metric"), "a list of metrics")
+  .exactOptional()
+  .describe("The metric whose mean over the seeds is optimized. Two objectives give a Pareto front.");
 
 const values = oneOf({ auto: enumOf("auto"), levels }, (value) => {
   if (value === "auto") return "auto";
@@ -20,12 +18,8 @@ const values = oneOf({ auto: enumOf("auto"), levels }, (value) => {
 
 export const tuneSchema = mappingAndMore(
   {
-    minimize: metrics()
-      .exactOptional()
-      .describe("The metric whose mean over the seeds is optimized. Two objectives give a Pareto front."),
-    maximize: metrics()
-      .exactOptional()
-      .describe("The metric whose mean over the seeds is optimized. Two objectives give a Pareto front."),
+    minimize: objectives,
+    maximize: objectives,
     runs: whole(1, 1_000_000)
       .exactOptional()
       .describe("Maximum number of runs, including confirmation (default: 300 for each metric, more with many seeds)."),

@@ -7,8 +7,14 @@ import { unknownMetric, whyNoQuantity } from "../metrics/named.ts";
 import type { Problems } from "../problems.ts";
 import type { SourcePosition } from "../scenario-error.ts";
 import type { DeclaredRange } from "../sweep/schema.ts";
-import type { LevelValue } from "../sweep/sweep-levels.ts";
-import { type LevelRange, levelRangeOf, listedValues, quantityIn, type RangeOptions } from "../sweep/sweep-levels.ts";
+import {
+  type LevelRange,
+  type LevelValue,
+  levelRangeOf,
+  listedValues,
+  quantityIn,
+  type RangeOptions,
+} from "../sweep/sweep-levels.ts";
 import { checkVariedField } from "../sweep/varied-field.ts";
 import { type FieldPath, placeOf, type WrittenMapping } from "../written.ts";
 import type { DeclaredTuning } from "./schema.ts";

@@ -1,10 +1,9 @@
-import * as z from "zod";
+import type * as z from "zod";
 import { maxNodes, nodeName, nodeNames } from "../cluster/node-fields.ts";
 import { useField } from "../cockroach/background-schema.ts";
 import { defaults } from "../defaults.ts";
 import { drawn } from "../distribution.ts";
 import {
-  anyKeys,
   duration,
   enumOf,
   filePath,
@@ -21,6 +20,7 @@ import {
   text,
   whole,
 } from "../fields.ts";
+import { moduleOptions } from "../protocol/option-fields.ts";
 import { maxValueSize } from "./settings.ts";
 
 const published = {
@@ -91,10 +91,7 @@ const replaySchema = mapping({
 });
 
 const application = {
-  options: anyKeys(
-    z.union([z.string(), z.number(), z.boolean()], { error: "expected a text, a number, true or false" }),
-    "a mapping of options",
-  )
+  options: moduleOptions("a mapping of options")
     .exactOptional()
     .describe("The application's `host.options`; `{node}`, `{group}` and `{site}` are substituted."),
   failureTimeout: positiveDuration()
