@@ -1,3 +1,4 @@
+import type { Scheduler } from "../kernel/scheduler.ts";
 import type { Duration, Time } from "../kernel/time.ts";
 import type { World } from "./world.ts";
 
@@ -12,19 +13,23 @@ export function scheduleInspection(world: World, inspection: Inspection | undefi
   if (inspection === undefined) return () => {};
   const { protocol, scheduler } = world;
   let visited = -1;
-  const visitAll = () => {
+  return repeatUntilEnd(scheduler, inspection.interval, () => {
     if (scheduler.now === visited) return;
     visited = scheduler.now;
     const running = world.live().map((id) => protocol.inspect?.(id) ?? { id });
     inspection.visit(scheduler.now, running);
-  };
+  });
+}
+
+/** Calls `action` at each interval. Returns a function that ends this, with one last call. */
+export function repeatUntilEnd(scheduler: Scheduler, interval: Duration, action: () => void): () => void {
   const next = () => {
-    visitAll();
-    timer = scheduler.schedule(inspection.interval, next);
+    action();
+    timer = scheduler.schedule(interval, next);
   };
-  let timer = scheduler.schedule(inspection.interval, next);
+  let timer = scheduler.schedule(interval, next);
   return () => {
     timer.cancel();
-    visitAll();
+    action();
   };
 }

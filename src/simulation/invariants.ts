@@ -2,6 +2,7 @@ import { formatDuration } from "../kernel/units.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { InvariantWatch } from "./code.ts";
 import { ConvergenceCheck } from "./convergence.ts";
+import { repeatUntilEnd } from "./inspection.ts";
 import type { BrokenInvariant } from "./traced.ts";
 import type { World } from "./world.ts";
 
@@ -12,15 +13,7 @@ import type { World } from "./world.ts";
 export function scheduleInvariants(world: World): () => void {
   const { scenario, scheduler, protocol } = world;
   if (scenario.invariants === null || protocol.invariants === undefined) return () => {};
-  const next = () => {
-    checkInvariants(world);
-    timer = scheduler.schedule(scenario.measure.bin, next);
-  };
-  let timer = scheduler.schedule(scenario.measure.bin, next);
-  return () => {
-    timer.cancel();
-    checkInvariants(world);
-  };
+  return repeatUntilEnd(scheduler, scenario.measure.bin, () => checkInvariants(world));
 }
 
 function checkInvariants({ scheduler, protocol, machines, trace }: World): void {

@@ -32,7 +32,5 @@ export function jitterOf(settings: JitterSettings): Jitter | null {
       return (random) => paretoFactor(random, settings.shape);
     case "empirical":
       return (random) => quantileFactor(random, settings.quantiles);
-    default:
-      return settings satisfies never;
   }
 }

@@ -56,17 +56,6 @@ function routesAlong(siteCount: number, latency: readonly number[], links: reado
   return (from, to) => routes.links(from, to);
 }
 
-/** Changes latencies when the scenario says so. */
-export function scheduleLatencyChanges(
-  { latencyChanges = [] }: NetworkSettings,
-  links: Links | undefined,
-  scheduler: Scheduler,
-): void {
-  for (const { at, from, to, latency } of latencyChanges) {
-    scheduler.scheduleAt(at, () => links?.setLatency(from, to, latency));
-  }
-}
-
 /** Leads paths around the links of a graph that are down, so long after one has failed or come back. */
 export class Rerouting {
   readonly #network: NetworkSettings;
@@ -98,11 +87,8 @@ export class Rerouting {
     if (!this.#graph.some(isDown)) return this.#original;
     const siteCount = regionNames(this.#network).length;
     const links = this.#graph.map((link) => (isDown(link) ? { ...link, latency: unlimited } : link));
-    const latency = latencyAlong(
-      siteCount,
-      this.#graph.filter((link) => !isDown(link)),
-      0,
-    );
+    const working = this.#graph.filter((link) => !isDown(link));
+    const latency = latencyAlong(siteCount, working, 0);
     const around = routesAlong(siteCount, latency, links);
     return (from, to) => {
       const [a, b] = [regionOfSite(this.#network, from), regionOfSite(this.#network, to)];

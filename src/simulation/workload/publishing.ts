@@ -35,7 +35,7 @@ export function publishing(
   const waiting = new Map<number, (() => void)[]>();
   const whenStarted = (node: number, atOnce: () => void, later = atOnce) => {
     if (publishers.hasStarted(node)) atOnce();
-    else waiting.set(node, [...(waiting.get(node) ?? []), later]);
+    else waiting.getOrInsert(node, []).push(later);
   };
   const fixedSource = (node: number): Source => ({
     stream: random.fork(`node ${node}`),

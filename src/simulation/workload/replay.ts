@@ -19,9 +19,8 @@ export function replay(
 
   const publish = (node: number, publications: readonly Publication[]) => {
     if (publishers.hasStarted(node)) return publishers.publish(node, publications);
-    const later = waiting.get(node) ?? new Map<string, Publication>();
+    const later = waiting.getOrInsert(node, new Map());
     for (const publication of publications) later.set(publication.key, publication);
-    waiting.set(node, later);
   };
 
   const publishDue = () => {
@@ -30,9 +29,8 @@ export function replay(
     for (let info = infos[due]; info !== undefined && info.at === at; info = infos[++due]) {
       const { node, key: pattern, size, ttl } = info;
       const key = numbers.next(publishers.filledIn(pattern, node));
-      const publications = together.get(node) ?? [];
-      publications.push({ key, data: filledValue(size, ++counter, key), ttl: Number.isFinite(ttl) ? ttl : 0 });
-      together.set(node, publications);
+      const data = filledValue(size, ++counter, key);
+      together.getOrInsert(node, []).push({ key, data, ttl: Number.isFinite(ttl) ? ttl : 0 });
     }
     for (const [node, publications] of together) publish(node, publications);
     scheduleNext();
