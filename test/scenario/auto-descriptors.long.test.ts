@@ -8,6 +8,8 @@ import { isRelease, sampleSeed } from "../tier.ts";
 const mostly = (usual, ...others) =>
   fc.oneof({ arbitrary: fc.constant(usual), weight: 7 }, { arbitrary: fc.constantFrom(...others), weight: 1 });
 
+const ofNode5 = "key: a, from: 5, every: 1 s, size: 8 B";
+const ofFiveNodes = 'key: "a:{node}", from: [1, 2, 4, 6, 8], every: 1 s, size: 64 B';
 const shapes = ["ring", "line", "star", "tree", "grid", "random", "small-world", "scale-free", "self-organizing"];
 const worlds = fc.record({
   cluster: fc.oneof(
@@ -19,9 +21,9 @@ const worlds = fc.record({
   network: mostly("", "loss: 1 %", "host: { up: 1 Mbit/s }", "transport: { compression: snappy }"),
   workload: fc.constantFrom(
     "key: a, from: 1, size: 1 KiB",
-    "key: a, from: 5, every: 1 s, size: 8 B",
+    ofNode5,
     'key: "a:{seq}", from: 3, every: 2 s, size: 30 KiB',
-    'key: "a:{node}", from: [1, 2, 4, 6, 8], every: 1 s, size: 64 B',
+    ofFiveNodes,
     'key: "a:{node}", from: [1, 2, 4, 6, 8], every: 2 s, phase: random, size: 64 B',
   ),
   isEarly: mostly(false, true),
@@ -54,24 +56,9 @@ const compared = [
 
 /** Meshes in which leaving descriptors out would change the steady rate by 2.1 %. */
 const races = [
-  [
-    ["scale-free", 35],
-    "cockroach-24.3",
-    "5 ms",
-    'key: "a:{node}", from: [1, 2, 4, 6, 8], every: 1 s, size: 64 B',
-    "",
-    261,
-  ],
-  [["small-world", 39], "cockroach-25.4", "0.2 ms", "key: a, from: 5, every: 1 s, size: 8 B", "crash: 7", 540],
-].map(([cluster, preset, latency, workload, fault, seed]) => ({
-  cluster,
-  preset,
-  latency,
-  network: "",
-  workload,
-  fault,
-  seed,
-}));
+  { cluster: ["scale-free", 35], preset: "cockroach-24.3", latency: "5 ms", workload: ofFiveNodes, seed: 261 },
+  { cluster: ["small-world", 39], latency: "0.2 ms", workload: ofNode5, fault: "crash: 7", seed: 540 },
+].map((race) => ({ preset: "cockroach-25.4", network: "", fault: "", ...race }));
 
 test("with `descriptors: auto`, the user's times and steady bytes are within 2 % of the full run's", async () => {
   const sample = await fc.sample(fc.noBias(worlds), { seed: sampleSeed, numRuns: isRelease ? 600 : 100 });
@@ -101,15 +88,21 @@ function oneUpdate(cluster: [string, number], latency: string, from: number, see
   return { cluster, preset: "cockroach-25.4", latency, network: "", workload, fault: "", seed };
 }
 
+/** Returns the metrics with `auto`, and those with descriptors. */
+function expectAlike(world, at: number) {
+  const [auto, full] = ["auto", true].map((descriptors) => simulate(scenarioOf(world, at, descriptors)).metrics);
+  for (const name of compared) expect(Math.abs(auto[name] - full[name]), name).toBeLessThanOrEqual(0.02 * full[name]);
+  return [auto, full];
+}
+
 test.each([
   ["line", 257, "5 ms", 128],
   ["line", 257, "5 ms", 1],
   ["ring", 512, "5 ms", 1],
 ])("one update may travel among the descriptors of a %s of %i nodes at %s", (overlay, nodes, latency, from) => {
   const world = oneUpdate([overlay, nodes], latency, from);
-  const [auto, full] = ["auto", true].map((descriptors) => simulate(scenarioOf(world, 200, descriptors)).metrics);
+  const [auto, full] = expectAlike(world, 200);
   expect([auto["membership.time"], full["membership.time"] > 1e9]).toEqual([null, true]);
-  for (const name of compared) expect(Math.abs(auto[name] - full[name]), name).toBeLessThanOrEqual(0.02 * full[name]);
 });
 
 test.each([
@@ -124,9 +117,8 @@ test.each([
   (overlay, nodes, latency) => {
     const world = oneUpdate([overlay, nodes], latency, 7);
     const at = Math.ceil(descriptorsMatterUntil(scenarioOf(world, 0, true)) / 1e6);
-    const [auto, full] = ["auto", true].map((descriptors) => simulate(scenarioOf(world, at, descriptors)).metrics);
+    const [auto, full] = expectAlike(world, at);
     expect([auto["membership.time"], full["membership.time"] < at * 1e6]).toEqual([null, true]);
-    for (const name of compared) expect(Math.abs(auto[name] - full[name]), name).toBeLessThanOrEqual(0.02 * full[name]);
   },
 );
 
@@ -134,7 +126,6 @@ test.each([473774, sampleSeed])(
   "`auto` gives a wide tree the times that it has with descriptors, with seed %i",
   (seed) => {
     const world = oneUpdate(["{ kind: tree, children: 100 }", 300], "0.2 ms", 7, seed);
-    const [auto, full] = ["auto", true].map((descriptors) => simulate(scenarioOf(world, 2000, descriptors)).metrics);
-    for (const name of compared) expect(Math.abs(auto[name] - full[name]), name).toBeLessThanOrEqual(0.02 * full[name]);
+    expectAlike(world, 2000);
   },
 );

@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { defineScenario } from "../../src/index.ts";
 import { nodeIdIn, resolveNodeNames } from "../../src/scenario/cluster/node-names.ts";
+import { formatIds, nodeSitesOf, nodeWords } from "../../src/scenario/cluster/node-words.ts";
 import { siteNames } from "../../src/scenario/sites/site-names.ts";
 import { base, parse, refusal } from "./support.ts";
 
@@ -11,6 +13,7 @@ describe("placement", () => {
   test.each([
     ["{ nodes: 7 }", [0, 0, 0, 1, 1, 2, 2]],
     ["{ nodes: 6, placement: even }", [0, 0, 1, 1, 2, 2]],
+    ["{ nodes: 5, placement: round-robin }", [0, 1, 2, 0, 1]],
     ["{ nodes: 2 }", [0, 1]],
     ["{ nodes: 2, placement: c }", [2, 2]],
     ["{ groups: [{ name: g, nodes: 3, site: b }, { name: h, nodes: 3, site: even }] }", [1, 1, 1, 0, 1, 2]],
@@ -21,14 +24,7 @@ describe("placement", () => {
   test("a group needs no site if there is only one", () => {
     const text =
       "name: x\nduration: 1 s\ncluster: { groups: [{ name: g, nodes: 2 }] }\nnetwork: { sites: { latency: 0 } }\n";
-    expect(parse(text).cluster.nodes).toEqual([
-      { group: "g", site: 0, cluster: 0, startDelay: 0 },
-      { group: "g", site: 0, cluster: 0, startDelay: 0 },
-    ]);
-  });
-
-  test("takes sites in turn", () => {
-    expect(sitesOf("{ nodes: 5, placement: round-robin }")).toEqual([0, 1, 2, 0, 1]);
+    expect(parse(text).cluster.nodes).toEqual(Array(2).fill({ group: "g", site: 0, cluster: 0, startDelay: 0 }));
   });
 
   test("there can be at most 200,000 nodes", () => {
@@ -36,48 +32,42 @@ describe("placement", () => {
   });
 
   test.each([
-    ["{ nodes: 0 }", "scenarios/x.yaml:3:19: cluster.nodes: expected a whole number from 1 to 200000, found 0"],
-    [
-      "{ nodes: 200001 }",
-      "scenarios/x.yaml:3:19: cluster.nodes: expected a whole number from 1 to 200000, found 200001",
-    ],
-    ["{ nodes: nine }", 'scenarios/x.yaml:3:19: cluster.nodes: expected a whole number from 1 to 200000, found "nine"'],
-    ["{}", 'scenarios/x.yaml:3:10: cluster: expected either "nodes" or "groups"'],
+    ["{ nodes: 0 }", "19: cluster.nodes: expected a whole number from 1 to 200000, found 0"],
+    ["{ nodes: 200001 }", "19: cluster.nodes: expected a whole number from 1 to 200000, found 200001"],
+    ["{ nodes: nine }", '19: cluster.nodes: expected a whole number from 1 to 200000, found "nine"'],
+    ["{}", '10: cluster: expected either "nodes" or "groups"'],
     [
       "{ nodes: 1, groups: [{ name: g, nodes: 2, site: a }] }",
-      `scenarios/x.yaml:3:30: cluster.groups: "nodes" can only grow the groups' 2 nodes, so shrink a group's own "nodes" instead`,
+      `30: cluster.groups: "nodes" can only grow the groups' 2 nodes, so shrink a group's own "nodes" instead`,
     ],
     [
       "{ nodes: 3, placement: d }",
-      'scenarios/x.yaml:3:33: cluster.placement: no site is called "d"; known: even, round-robin, random, a, b, c',
+      '33: cluster.placement: no site is called "d"; known: even, round-robin, random, a, b, c',
     ],
     [
       "{ placement: a, groups: [{ name: g, nodes: 2, site: a }] }",
-      'scenarios/x.yaml:3:23: cluster.placement: goes with "nodes"; a group has its own "site"',
+      '23: cluster.placement: goes with "nodes"; a group has its own "site"',
     ],
-    ["{ groups: [] }", "scenarios/x.yaml:3:20: cluster.groups: expected a list of groups with at least 1, found 0"],
+    ["{ groups: [] }", "20: cluster.groups: expected a list of groups with at least 1, found 0"],
     [
       "{ groups: [{ name: g, nodes: 2 }] }",
-      'scenarios/x.yaml:3:21: cluster.groups.0: missing key "site": expected even or one of 3 sites',
+      '21: cluster.groups.0: missing key "site": expected even or one of 3 sites',
     ],
     [
       "{ groups: [{ name: g, nodes: 2, site: even }, { name: g, nodes: 2, site: a }] }",
-      'scenarios/x.yaml:3:64: cluster.groups.1.name: duplicate group "g"',
+      '64: cluster.groups.1.name: duplicate group "g"',
     ],
     [
       "{ groups: [{ name: all, nodes: 2, site: a }] }",
-      'scenarios/x.yaml:3:29: cluster.groups.0.name: "all" is taken; choose another name',
+      '29: cluster.groups.0.name: "all" is taken; choose another name',
     ],
-    [
-      "{ groups: [{ name: '', nodes: 2, site: a }] }",
-      "scenarios/x.yaml:3:29: cluster.groups.0.name: expected a name, found an empty one",
-    ],
+    ["{ groups: [{ name: '', nodes: 2, site: a }] }", "29: cluster.groups.0.name: expected a name, found an empty one"],
     [
       "{ groups: [{ name: g, nodes: 150000, site: a }, { name: h, nodes: 150000, site: a }] }",
-      "scenarios/x.yaml:3:20: cluster.groups: expected at most 200000 nodes, found 300000",
+      "20: cluster.groups: expected at most 200000 nodes, found 300000",
     ],
   ])("%s", (text, message) => {
-    expect(refusal(cluster(text))).toBe(message);
+    expect(refusal(cluster(text))).toBe(`scenarios/x.yaml:3:${message}`);
   });
 });
 
@@ -189,10 +179,8 @@ describe("names", () => {
   });
 
   test("a group comes before a site, and both it and a range before a node of the graph", () => {
-    expect([seek("a"), seek("1-2")]).toEqual([
-      [1, 2],
-      [1, 2],
-    ]);
+    expect(seek("a")).toEqual([1, 2]);
+    expect(seek("1-2")).toEqual([1, 2]);
   });
 
   test("a cell holds an id only if it is a whole number", () => {
@@ -207,4 +195,43 @@ describe("names", () => {
       given: ["a-3", "b-2", "node-5"],
     });
   });
+});
+
+test("small groups that are spread fill all sites evenly", () => {
+  const groups = ["spread", "a", "spread", "spread"].map((site, index) => ({ name: `g${index}`, nodes: 2, site }));
+  const network = { sites: { names: ["a", "b", "c"], latency: "1 ms" } };
+  const { cluster } = defineScenario({ name: "s", duration: "1 s", cluster: { groups }, network });
+  expect(cluster.nodes.map(({ site }) => site)).toEqual([0, 1, 0, 0, 2, 0, 1, 2]);
+});
+
+const wordsOf = (cluster: string, sites: string) => {
+  const scenario = parse(`name: x\nduration: 1 s\ncluster: { ${cluster} }\nnetwork: { sites: ${sites} }\n`);
+  return nodeWords(nodeSitesOf(scenario.cluster.nodes, scenario.network.sites));
+};
+
+describe("nodes are named as in the scenario", () => {
+  const groups =
+    "{ name: eu, nodes: 4, site: rome }, { name: core, nodes: 2, site: even }, { name: lone, nodes: 1, site: oslo }";
+  const words = wordsOf(`groups: [${groups}]`, "{ names: [rome, oslo], latency: 1 ms }");
+
+  test.each([
+    ["a group", [1, 2, 3, 4], "eu"],
+    ["a site, which is more than the group on it", [1, 2, 3, 4, 5], "rome"],
+    ["a group, a site and single nodes", [5, 6, 7], "core and lone (node 7)"],
+    ["part of a group", [3, 1, 2], "nodes 1–3"],
+    ["what belongs to no whole group", [1, 7, 6], "oslo and node 1"],
+    ["three things", [1, 2, 3, 4, 5, 7], "rome and lone (node 7)"],
+    ["all", [1, 2, 3, 4, 5, 6, 7], "all nodes"],
+  ])("%s", (_, ids, said) => {
+    expect(words(ids)).toBe(said);
+  });
+
+  test("a single site is not mentioned", () => {
+    const plain = wordsOf("nodes: 5", "{ latency: 1 ms }");
+    expect([plain([2]), plain([1, 2, 4]), plain([1, 2, 3, 4, 5])]).toEqual(["node 2", "nodes 1–2, 4", "all nodes"]);
+  });
+});
+
+test("ids after the eighth range are only counted", () => {
+  expect(formatIds([1, 3, 5, 7, 9, 11, 13, 15, 17, 18])).toBe("1, 3, 5, 7, 9, 11, 13, 15 and 2 more");
 });

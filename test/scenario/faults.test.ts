@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { activeFaultOf } from "../../src/measure/impact/active-fault.ts";
 import { actionOf, isCut, nounOf } from "../../src/scenario/faults/kinds.ts";
+import { faultSeries } from "../../src/scenario/faults/series.ts";
 import { base, parse, refusal } from "./support.ts";
 
 const faults = (...list: string[]) => `${base}faults:\n${list.map((fault) => `  - ${fault}\n`).join("")}`;
@@ -9,26 +10,11 @@ const second = 1_000_000_000;
 const never = Number.POSITIVE_INFINITY;
 const once = { within: 0, every: null, times: 1 };
 
-test("partition", () => {
-  expect(onlyFault("{ at: 20 s, for: 40 s, partition: [[us, 1], [2]] }")).toEqual({
-    kind: "partition",
-    ...once,
-    name: null,
-    at: 20 * second,
-    for: 40 * second,
-    sides: [[1, 4, 5, 6], [2]],
-  });
-  expect(onlyFault("{ at: 0, partition: [[frankfurt], [dallas]], name: cut }")).toEqual({
-    kind: "partition",
-    ...once,
-    name: "cut",
-    at: 0,
-    for: never,
-    sides: [
-      [1, 2, 3, 7, 8],
-      [4, 5, 6, 9],
-    ],
-  });
+test.each([
+  ["at: 20 s, for: 40 s, partition: [[us, 1], [2]]", { at: 20 * second, for: 40 * second }, [1, 4, 5, 6], [2]],
+  ["at: 0, partition: [[frankfurt], [dallas]], name: cut", { at: 0, name: "cut" }, [1, 2, 3, 7, 8], [4, 5, 6, 9]],
+])("%s", (fault, fields, ...sides) => {
+  expect(onlyFault(`{ ${fault} }`)).toEqual({ kind: "partition", ...once, name: null, for: never, ...fields, sides });
 });
 
 test.each([
@@ -141,6 +127,33 @@ test("churn", () => {
   });
   expect(churn("every: 1 s, down: { kind: uniform, min: 1 s, max: 2 s }")).toMatchObject({ down: { max: 2 * second } });
   expect(churn("every: 1 s, down: { kind: lognormal, mean: 1 s, sigma: 1 }")).toMatchObject({ down: { sigma: 1 } });
+});
+
+const between = (from: number[], to: number[], oneWay = false) => ({ kind: "between", from, to, oneWay });
+
+test.each([
+  [
+    "at: 30 s, for: 5 s, degrade: { between: [eu, us], latency: x3, loss: 2 %, duplicate: 3 %, rate: 1 Mbit/s }",
+    { kind: "degrade", at: 30 * second, for: 5 * second, latency: 3, loss: 0.02, duplicate: 0.03, rate: 1e6 },
+    between([1, 2, 3], [4, 5, 6]),
+  ],
+  [
+    "at: 0, degrade: { from: 1, to: dallas, latency: x1.5 }",
+    { kind: "degrade", at: 0, for: never, latency: 1.5, loss: 0, duplicate: 0, rate: Number.POSITIVE_INFINITY },
+    between([1], [4, 5, 6, 9], true),
+  ],
+  [
+    "at: 1 s, linkDown: { between: [1, [2, us]] }",
+    { kind: "linkDown", at: second, for: never },
+    between([1], [2, 4, 5, 6]),
+  ],
+  [
+    "at: 1 s, for: 1 s, linkDown: { nodes: us }",
+    { kind: "linkDown", at: second, for: second },
+    { kind: "nodes", nodes: [4, 5, 6] },
+  ],
+])("%s", (fault, fields, reach) => {
+  expect(onlyFault(`{ ${fault} }`)).toMatchObject({ ...fields, reach });
 });
 
 test.each([
@@ -292,6 +305,48 @@ describe("mistakes", () => {
       `{ churn: { ${down}, every: 1 s }, at: 10 s, until: 10 s }`,
       '58: faults.0.until: expected a time after the first one, found "10 s"',
     ],
+    [
+      "{ at: 60 s, linkDown: { nodes: 1 } }",
+      '11: faults.0.at: expected a time before the end of the run at "60 s", found "60 s"',
+    ],
+    [
+      "{ at: 59 s, for: 2 s, linkDown: { nodes: 1 } }",
+      '22: faults.0.for: "2 s" after "at" is past the end of the run at "60 s"; leave it out for never',
+    ],
+    [
+      "{ at: 1 s, linkDown: us }",
+      '26: faults.0.linkDown: expected a mapping such as { between: [eu, us] }, found "us"',
+    ],
+    [
+      "{ at: 1 s, linkDown: { between: [eu] } }",
+      "37: faults.0.linkDown.between: expected a list of two sides with at least 2, found 1",
+    ],
+    [
+      "{ at: 1 s, linkDown: { between: [eu, us, both] } }",
+      "37: faults.0.linkDown.between: expected two sides, found 3",
+    ],
+    ["{ at: 1 s, linkDown: { between: [eu, 3] } }", "42: faults.0.linkDown.between.1: node 3 is on both sides"],
+    [
+      "{ at: 1 s, linkDown: { from: eu, to: uss } }",
+      '42: faults.0.linkDown.to: no group or site is called "uss"; did you mean "us"?',
+    ],
+    [
+      "{ at: 1 s, linkDown: { from: eu } }",
+      '26: faults.0.linkDown: missing key "to": expected a node id, the name of a group or site, or all',
+    ],
+    ["{ at: 1 s, linkDown: { nodes: 1, loss: 1 % } }", '38: faults.0.linkDown: unknown key "loss"; known: nodes, only'],
+    [
+      "{ at: 1 s, degrade: { nodes: 1 } }",
+      '25: faults.0.degrade: expected what becomes worse, one of "latency", "loss", "duplicate", "rate"',
+    ],
+    [
+      "{ at: 1 s, degrade: { nodes: 1, latency: 3 } }",
+      '46: faults.0.degrade.latency: expected a factor such as "x10", found 3',
+    ],
+    [
+      "{ at: 1 s, degrade: { nodes: 1, latency: x0.5 } }",
+      '46: faults.0.degrade.latency: expected a factor from x1 to x1000, found "x0.5"',
+    ],
   ])("%s", (fault, message) => {
     expect(refusal(faults(fault))).toBe(`scenarios/x.yaml:11:${message}`);
   });
@@ -351,4 +406,12 @@ test.for([
   const fault = activeFaultOf(0, scenario.faults[0], 0, scenario);
   const directions = ["12", "13", "21", "23", "31", "32"].filter(([a, b]) => fault.hitsFrom(Number(a), Number(b)));
   expect([directions.join(" "), fault.severs]).toEqual([hit, severs]);
+});
+
+const recurring = { kind: "partition", at: 10, within: 0, every: 20, times: 3, for: 8 };
+
+test("five outages are reported one by one, and six as a series, whatever their kinds", () => {
+  const outages = ["crash", "pause", "stop", "crash", "powerOff", "crash"].map((kind) => ({ kind, each: 0 }));
+  expect(faultSeries([...outages.slice(1), recurring])).toEqual([[0], [1], [2], [3], [4], [5]]);
+  expect(faultSeries([recurring, ...outages])).toEqual([[0], [1, 2, 3, 4, 5, 6]]);
 });

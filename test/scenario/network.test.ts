@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { parse, refusal } from "./support.ts";
+import { errorOf, parse, refusal } from "./support.ts";
 
 const network = (text: string) => `name: x\nduration: 60 s\ncluster: { nodes: 3 }\nnetwork: ${text}\n`;
 const sites = (text: string) => network(`{ sites: ${text} }`);
@@ -18,23 +18,20 @@ describe("sites", () => {
   test.each([
     [
       "5 ms",
-      '4:19: network.sites: expected { latency: 5 ms }, { rtt: matrix.csv }, { graphml: network.graphml } or { generate: ring, count: 9, latency: 5 ms }, found "5 ms"',
+      '19: network.sites: expected { latency: 5 ms }, { rtt: matrix.csv }, { graphml: network.graphml } or { generate: ring, count: 9, latency: 5 ms }, found "5 ms"',
     ],
-    ["{ names: [a] }", '4:19: network.sites: missing key "latency": expected a duration with its unit such as "60 s"'],
+    ["{ names: [a] }", '19: network.sites: missing key "latency": expected a duration with its unit such as "60 s"'],
     [
       "{ latency: 5 ms, within: 1 ms }",
-      '4:44: network.sites.within: with one site there is one latency; write "latency" alone, or several "names"',
+      '44: network.sites.within: with one site there is one latency; write "latency" alone, or several "names"',
     ],
-    ["{ latency: 5 ms, names: [a, b, a] }", '4:50: network.sites.names.2: duplicate site "a"'],
-    ["{ latency: 5 ms, names: [a, even] }", '4:43: network.sites.names: "even" is taken; choose another name'],
-    [
-      "{ latency: 5 ms, names: [] }",
-      "4:43: network.sites.names: expected a list of site names with at least 1, found 0",
-    ],
-    ["{ rtt: m.csv }", "4:26: cannot read scenarios/m.csv: no such file"],
-    ["{ rtt: 7 }", "4:26: network.sites.rtt: expected the path of a CSV file, found 7"],
+    ["{ latency: 5 ms, names: [a, b, a] }", '50: network.sites.names.2: duplicate site "a"'],
+    ["{ latency: 5 ms, names: [a, even] }", '43: network.sites.names: "even" is taken; choose another name'],
+    ["{ latency: 5 ms, names: [] }", "43: network.sites.names: expected a list of site names with at least 1, found 0"],
+    ["{ rtt: m.csv }", "26: cannot read scenarios/m.csv: no such file"],
+    ["{ rtt: 7 }", "26: network.sites.rtt: expected the path of a CSV file, found 7"],
   ])("%s", (text, message) => {
-    expect(refusal(sites(text))).toBe(`scenarios/x.yaml:${message}`);
+    expect(refusal(sites(text))).toBe(`scenarios/x.yaml:4:${message}`);
   });
 
   test("the path of a matrix is relative to the scenario", () => {
@@ -102,60 +99,60 @@ describe("other network settings", () => {
   test.each([
     [
       "jitter: some",
-      '4:46: network.jitter: expected none or a mapping such as { kind: lognormal, sigma: 0.1 }, found "some"',
+      '46: network.jitter: expected none or a mapping such as { kind: lognormal, sigma: 0.1 }, found "some"',
     ],
-    ["jitter: { kind: lognormal }", '4:46: network.jitter: missing key "sigma": expected a number from 0 to 3'],
+    ["jitter: { kind: lognormal }", '46: network.jitter: missing key "sigma": expected a number from 0 to 3'],
     [
       "jitter: { kind: lognormal, sigma: .inf }",
-      "4:72: network.jitter.sigma: expected a number from 0 to 3, found Infinity",
+      "72: network.jitter.sigma: expected a number from 0 to 3, found Infinity",
     ],
     [
       "jitter: { kind: gauss, sigma: 1 }",
-      '4:46: network.jitter: expected a kind that is uniform, normal, lognormal, exponential, pareto or empirical, found "gauss"',
+      '46: network.jitter: expected a kind that is uniform, normal, lognormal, exponential, pareto or empirical, found "gauss"',
     ],
     [
       "jitter: {}",
-      "4:46: network.jitter: expected a kind that is uniform, normal, lognormal, exponential, pareto or empirical, found nothing",
+      "46: network.jitter: expected a kind that is uniform, normal, lognormal, exponential, pareto or empirical, found nothing",
     ],
-    ["jitter: { kind: normal }", '4:46: network.jitter: missing key "deviation": expected a percentage such as "10 %"'],
+    ["jitter: { kind: normal }", '46: network.jitter: missing key "deviation": expected a percentage such as "10 %"'],
     [
       "jitter: { kind: normal, deviation: 60 % }",
-      '4:73: network.jitter.deviation: expected at most 100 % less "least": most factors would be cut off',
+      '73: network.jitter.deviation: expected at most 100 % less "least": most factors would be cut off',
     ],
-    ["jitter: { kind: uniform, spread: 101 % }", '4:71: network.jitter.spread: expected at most 100 %, found "101 %"'],
-    ["jitter: { kind: pareto, shape: 1 }", "4:69: network.jitter.shape: expected a number from 1.5 to 100, found 1"],
-    ["jitter: { kind: empirical, file: no.csv }", "4:71: cannot read scenarios/no.csv: no such file"],
-    ["host: { up: 0 bit/s }", "4:50: network.host.up: expected a rate of at least 1 bit/s"],
+    ["jitter: { kind: uniform, spread: 101 % }", '71: network.jitter.spread: expected at most 100 %, found "101 %"'],
+    ["jitter: { kind: pareto, shape: 1 }", "69: network.jitter.shape: expected a number from 1.5 to 100, found 1"],
+    ["jitter: { kind: empirical, file: no.csv }", "71: cannot read scenarios/no.csv: no such file"],
+    ["host: { up: 0 bit/s }", "50: network.host.up: expected a rate of at least 1 bit/s"],
     [
       "host: { up: 5 }",
-      '4:50: network.host.up: expected a rate with its unit such as "1 Gbit/s", or unlimited, found 5; did you mean "5 Mbit/s"?',
+      '50: network.host.up: expected a rate with its unit such as "1 Gbit/s", or unlimited, found 5; did you mean "5 Mbit/s"?',
     ],
-    ["transport: tcp", '4:49: network.transport: expected grpc, grpc-tls or none, found "tcp"'],
+    ["transport: tcp", '49: network.transport: expected grpc, grpc-tls or none, found "tcp"'],
     [
       "transport: [grpc]",
-      "4:49: network.transport: expected grpc, grpc-tls, none or { kind: grpc, compression: snappy }, found a list",
+      "49: network.transport: expected grpc, grpc-tls, none or { kind: grpc, compression: snappy }, found a list",
     ],
     [
       "transport: { kind: none, compression: snappy }",
-      "4:76: network.transport.compression: expected none: without a transport there is nothing to compress",
+      "76: network.transport.compression: expected none: without a transport there is nothing to compress",
     ],
-    ["transport: { heartbeat: false }", '4:51: network.transport: unknown key "heartbeat"; did you mean "heartbeats"?'],
-    ["writeQuota: 0 B", '4:50: network.writeQuota: expected a size from 1 B to 67108864 B, found "0 B"'],
+    ["transport: { heartbeat: false }", '51: network.transport: unknown key "heartbeat"; did you mean "heartbeats"?'],
+    ["writeQuota: 0 B", '50: network.writeQuota: expected a size from 1 B to 67108864 B, found "0 B"'],
     [
       "keepalive: { heartbeat: 3 s, silence: 2 s }",
-      '4:76: network.keepalive.silence: expected at least the interval of the heartbeat, found "2 s"',
+      '76: network.keepalive.silence: expected at least the interval of the heartbeat, found "2 s"',
     ],
     [
       "keepalive: { heartbeat: 7 s }",
-      '4:49: network.keepalive.silence: expected at least the interval of the heartbeat, found "6 s"',
+      '49: network.keepalive.silence: expected at least the interval of the heartbeat, found "6 s"',
     ],
-    ["los: 1 %", '4:38: network: unknown key "los"; did you mean "loss"?'],
+    ["los: 1 %", '38: network: unknown key "los"; did you mean "loss"?'],
     [
       "bandwidth: 1 %",
-      '4:38: network: unknown key "bandwidth"; for each host, write "host: 10 Mbit/s"; between sites, a "rate" in "links"',
+      '38: network: unknown key "bandwidth"; for each host, write "host: 10 Mbit/s"; between sites, a "rate" in "links"',
     ],
   ])("%s", (text, message) => {
-    expect(refusal(network(`{ sites: { latency: 1 ms }, ${text} }`))).toBe(`scenarios/x.yaml:${message}`);
+    expect(refusal(network(`{ sites: { latency: 1 ms }, ${text} }`))).toBe(`scenarios/x.yaml:4:${message}`);
   });
 });
 
@@ -213,10 +210,6 @@ describe("jitter", () => {
     ["quantile,ms\n0,2\n1,1\n", "3:3: expected at least the value before, 2, found 1"],
     ["quantile,ms\n0\n1,1\n", "2:1: expected a quantile and its value"],
   ])("measured: %j is refused", (csv, message) => {
-    expect(
-      refusal(network("{ sites: { latency: 1 ms }, jitter: { kind: empirical, file: m.csv } }"), {
-        files: { "scenarios/m.csv": csv },
-      }),
-    ).toBe(`scenarios/m.csv:${message}`);
+    expect(errorOf(() => empirical(csv)).message).toBe(`scenarios/m.csv:${message}`);
   });
 });

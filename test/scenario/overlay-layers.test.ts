@@ -44,14 +44,8 @@ test("a setting that the shape lacks is still a mistake", () => {
 test("a search varies a shape and its settings, and knows their present values", () => {
   const tune =
     "tune: { cluster.overlay.within: [random, small-world], cluster.overlay.within.degree: [4, 6], cluster.overlay.gateways: [1, 2] }";
-  const space = (overlay: string, more: string) =>
-    tuningSpace(readTuned(source(overlay, more)), {
-      prefix: "protocol.",
-      tunable: {},
-      specs: {},
-      defaults: {},
-      check() {},
-    });
+  const untuned = { prefix: "protocol.", tunable: {}, specs: {}, defaults: {}, check() {} };
+  const space = (overlay: string, more: string) => tuningSpace(readTuned(source(overlay, more)), untuned);
   expect(
     space("{ kind: two-level, within: { kind: random, degree: 6 } }", tune).scenarioAt([1, 1, 1]).cluster.overlay,
   ).toEqual(overlayOf("{ kind: two-level, within: { kind: small-world, degree: 6 }, gateways: 2 }"));

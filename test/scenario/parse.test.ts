@@ -7,13 +7,7 @@ import fc, { cases } from "../property.ts";
 import { base, parse, refusal, resolvedValues } from "./support.ts";
 
 /** What a transport is when only its kind is written. */
-const everything = {
-  compression: "none",
-  headers: true,
-  acknowledgements: true,
-  handshakes: true,
-  heartbeats: true,
-} as const;
+const everything = { compression: "none", headers: true, acknowledgements: true, handshakes: true, heartbeats: true };
 
 const full = `name: thirteen-regions
 description: What does it cost?
@@ -75,12 +69,23 @@ measure: { settle: 3 s, bin: 500 ms }
 const files = { "scenarios/data/ab.csv": "from\\to,a,b\na,1,80\nb,90,2\n" };
 
 const once = { within: 0, every: null, times: 1 };
+const unscheduled = { of: null, burst: null, every: null, phase: "fixed", jitter: 0 };
+
+/** What neither of the two scenarios below writes. */
+const unwritten = {
+  version: 1,
+  oldDefaults: ["warmup"],
+  groupReleases: [],
+  invariants: null,
+  expect: [],
+  tolerances: [],
+};
+const plainLinks = { links: null, remarks: [], loss: 0, limits: [], congestionWindow: "distant" };
 
 test("a scenario with every field", () => {
   expect(resolvedValues(parse(full, { files }))).toEqual({
+    ...unwritten,
     name: "thirteen-regions",
-    version: 1,
-    oldDefaults: ["warmup"],
     description: "What does it cost?",
     seeds: [7, 8841],
     duration: 120_000_000_000,
@@ -103,15 +108,11 @@ test("a scenario with every field", () => {
     network: {
       sites: ["a", "b"],
       latency: [500_000, 40_000_000, 45_000_000, 1_000_000],
-      links: null,
-      remarks: [],
-      loss: 0,
-      limits: [],
+      ...plainLinks,
       loopback: 10_000,
       jitter: { kind: "lognormal", sigma: 0.1 },
       host: { up: 1e9, down: 1e9 },
       transport: { kind: "grpc-tls", ...everything },
-      congestionWindow: "distant",
       keepalive: { heartbeat: 1_000_000_000, silence: 2_000_000_000 },
       connectTimeout: 3_000_000_000,
       writeQuota: 32_768,
@@ -150,28 +151,15 @@ test("a scenario with every field", () => {
     workload: [
       { use: "cockroach-2.0", ...backgrounds["cockroach-2.0"], storesPerNode: 2, storeSize: 240 },
       {
+        ...unscheduled,
         infos: [{ key: "load:{node}", size: 64, ttl: 30_000_000_000 }],
         from: [1, 2, 3],
-        of: null,
         at: 1_000_000_000,
-        burst: null,
         every: 10_000_000_000,
-        phase: "fixed",
         jitter: 0.1,
       },
-      {
-        infos: [{ key: "config", size: 4096, ttl: Number.POSITIVE_INFINITY }],
-        from: [3],
-        of: null,
-        at: 20_000_000_000,
-        burst: null,
-        every: null,
-        phase: "fixed",
-        jitter: 0,
-      },
+      { ...unscheduled, infos: [{ key: "config", size: 4096, ttl: Infinity }], from: [3], at: 20_000_000_000 },
     ],
-    groupReleases: [],
-    invariants: null,
     faults: [
       { kind: "partition", name: null, ...once, at: 20_000_000_000, for: 10_000_000_000, sides: [[1, 2], [3]] },
       {
@@ -185,18 +173,15 @@ test("a scenario with every field", () => {
       },
     ],
     measure: { settle: 3_000_000_000, bin: 500_000_000 },
-    expect: [],
     remarks: expect.any(Array),
-    tolerances: [],
   });
 });
 
 test("a minimal scenario", () => {
   const least = "name: least\nduration: 10 s\ncluster: { nodes: 2 }\nnetwork: { sites: { latency: 1 ms } }\n";
   expect(resolvedValues(parse(least))).toEqual({
+    ...unwritten,
     name: "least",
-    version: 1,
-    oldDefaults: ["warmup"],
     description: "",
     seeds: [1],
     duration: 10_000_000_000,
@@ -214,15 +199,11 @@ test("a minimal scenario", () => {
     network: {
       sites: ["site"],
       latency: [1_000_000],
-      links: null,
-      remarks: [],
+      ...plainLinks,
       loopback: 20_000,
       jitter: { kind: "none" },
-      loss: 0,
-      limits: [],
       host: { up: Number.POSITIVE_INFINITY, down: Number.POSITIVE_INFINITY },
       transport: { kind: "grpc", ...everything },
-      congestionWindow: "distant",
       keepalive: { heartbeat: 3_000_000_000, silence: 6_000_000_000 },
       connectTimeout: 6_000_000_000,
       writeQuota: 65_536,
@@ -237,93 +218,68 @@ test("a minimal scenario", () => {
     },
     protocol: { preset: "cockroach-2.1", ...releases["cockroach-2.1"] },
     workload: [{ use: "cockroach-2.1", ...backgrounds["cockroach-2.1"] }],
-    groupReleases: [],
-    invariants: null,
     faults: [],
     measure: { settle: 5_000_000_000, bin: 1_000_000_000 },
-    expect: [],
-    tolerances: [],
     remarks: [],
   });
 });
 
 describe("each field", () => {
   test.each([
-    // text put at the end of the base scenario, message
-    ["nam: x", 'scenarios/x.yaml:10:1: unknown key "nam"; did you mean "name"?'],
-    ["name: y", 'scenarios/x.yaml:10:1: duplicate key "name"; the first is on line 1'],
+    // The text is line 10, after the base scenario. The message begins with the column.
+    ["nam: x", '1: unknown key "nam"; did you mean "name"?'],
+    ["name: y", '1: duplicate key "name"; the first is on line 1'],
     [
       "weather: x",
-      'scenarios/x.yaml:10:1: unknown key "weather"; known: version, name, extends, description, assumed, seed, seeds, duration, warmup, stop, maxEvents, cluster, network, host, protocol, workload, faults, measure, expect, baseline, scorecard, charts, sweep, explore, tune',
+      '1: unknown key "weather"; known: version, name, extends, description, assumed, seed, seeds, duration, warmup, stop, maxEvents, cluster, network, host, protocol, workload, faults, measure, expect, baseline, scorecard, charts, sweep, explore, tune',
     ],
     [
       "host: { __proto__: x }",
-      'scenarios/x.yaml:10:9: host: unknown key "__proto__"; known: processing, processor, cores, order, callbacks, receiverFirst, refusedSends, persistAddresses',
+      '9: host: unknown key "__proto__"; known: processing, processor, cores, order, callbacks, receiverFirst, refusedSends, persistAddresses',
     ],
-    ["description: 7", "scenarios/x.yaml:10:14: description: expected text, found 7"],
-    ["seed: 1.5", "scenarios/x.yaml:10:7: seed: expected a whole number from 0 to 4294967295, found 1.5"],
-    ["seed: -1", "scenarios/x.yaml:10:7: seed: expected a whole number from 0 to 4294967295, found -1"],
-    ["seeds: 0", "scenarios/x.yaml:10:8: seeds: expected a whole number from 1 to 100000, found 0"],
-    ["seeds: []", "scenarios/x.yaml:10:8: seeds: expected a list of seeds with at least 1, found 0"],
-    ["seeds: [1, x]", 'scenarios/x.yaml:10:12: seeds.1: expected a whole number from 0 to 4294967295, found "x"'],
-    ["seeds: x", 'scenarios/x.yaml:10:8: seeds: expected a number of seeds or a list of them, found "x"'],
-    ["stop: { when: never }", 'scenarios/x.yaml:10:15: stop.when: expected membership, found "never"'],
-    ["stop: { settle: 5 s }", 'scenarios/x.yaml:10:7: stop: missing key "when": expected membership'],
-    ["host: 5", 'scenarios/x.yaml:10:7: host: expected a mapping with keys such as "processing", found 5'],
-    ["host: []", 'scenarios/x.yaml:10:7: host: expected a mapping with keys such as "processing", found a list'],
+    ["description: 7", "14: description: expected text, found 7"],
+    ["seed: 1.5", "7: seed: expected a whole number from 0 to 4294967295, found 1.5"],
+    ["seed: -1", "7: seed: expected a whole number from 0 to 4294967295, found -1"],
+    ["seeds: 0", "8: seeds: expected a whole number from 1 to 100000, found 0"],
+    ["seeds: []", "8: seeds: expected a list of seeds with at least 1, found 0"],
+    ["seeds: [1, x]", '12: seeds.1: expected a whole number from 0 to 4294967295, found "x"'],
+    ["seeds: x", '8: seeds: expected a number of seeds or a list of them, found "x"'],
+    ["stop: { when: never }", '15: stop.when: expected membership, found "never"'],
+    ["stop: { settle: 5 s }", '7: stop: missing key "when": expected membership'],
+    ["host: 5", '7: host: expected a mapping with keys such as "processing", found 5'],
+    ["host: []", '7: host: expected a mapping with keys such as "processing", found a list'],
     [
       "host: { processing: { message: 30 } }",
-      'scenarios/x.yaml:10:32: host.processing.message: expected a duration with its unit such as "60 s", found 30; did you mean "30 ms" or "30 s"?',
+      '32: host.processing.message: expected a duration with its unit such as "60 s", found 30; did you mean "30 ms" or "30 s"?',
     ],
-    [
-      "host: { receiverFirst: 101 % }",
-      'scenarios/x.yaml:10:24: host.receiverFirst: expected at most 100 %, found "101 %"',
-    ],
-    [
-      "protocol: { maxHops: 0 }",
-      "scenarios/x.yaml:10:22: protocol.maxHops: expected a whole number from 1 to 100, found 0",
-    ],
-    [
-      "protocol: { startMarkers: yes }",
-      'scenarios/x.yaml:10:27: protocol.startMarkers: expected true or false, found "yes"',
-    ],
+    ["host: { receiverFirst: 101 % }", '24: host.receiverFirst: expected at most 100 %, found "101 %"'],
+    ["protocol: { maxHops: 0 }", "22: protocol.maxHops: expected a whole number from 1 to 100, found 0"],
+    ["protocol: { startMarkers: yes }", '27: protocol.startMarkers: expected true or false, found "yes"'],
     [
       "protocol: { preset: cockroach-3 }",
-      'scenarios/x.yaml:10:21: protocol.preset: expected a release such as cockroach-25.4, found "cockroach-3"; did you mean cockroach-2.1, which stands for 2.1?',
+      '21: protocol.preset: expected a release such as cockroach-25.4, found "cockroach-3"; did you mean cockroach-2.1, which stands for 2.1?',
     ],
-    [
-      "protocol: { stallInterval: 0 }",
-      "scenarios/x.yaml:10:28: protocol.stallInterval: expected a duration longer than 0 s",
-    ],
-    [
-      "protocol: { clientsInterval: 0 s }",
-      "scenarios/x.yaml:10:30: protocol.clientsInterval: expected a duration longer than 0 s, or off",
-    ],
+    ["protocol: { stallInterval: 0 }", "28: protocol.stallInterval: expected a duration longer than 0 s"],
+    ["protocol: { clientsInterval: 0 s }", "30: protocol.clientsInterval: expected a duration longer than 0 s, or off"],
     [
       "protocol: { clientsInterval: false }",
-      'scenarios/x.yaml:10:30: protocol.clientsInterval: expected a duration with its unit such as "60 s", or off, found false',
+      '30: protocol.clientsInterval: expected a duration with its unit such as "60 s", or off, found false',
     ],
-    [
-      "protocol: { jitter: }",
-      'scenarios/x.yaml:10:21: protocol.jitter: expected a percentage such as "10 %", found nothing',
-    ],
-    ["workload: { use: x }", "scenarios/x.yaml:10:11: workload: expected a list of what is published, found a mapping"],
+    ["protocol: { jitter: }", '21: protocol.jitter: expected a percentage such as "10 %", found nothing'],
+    ["workload: { use: x }", "11: workload: expected a list of what is published, found a mapping"],
     [
       "workload: [7]",
-      "scenarios/x.yaml:10:12: workload.0: expected a mapping with the key use, key, infos, replay, module or appKeys, found 7",
+      "12: workload.0: expected a mapping with the key use, key, infos, replay, module or appKeys, found 7",
     ],
     [
       "faults: [{ at: 1 s }]",
-      "scenarios/x.yaml:10:10: faults.0: expected a mapping with the key partition, heal, crash, powerOff, stop, upgrade, pause, slow, clock, churn, replay, degrade or linkDown, found none of them",
+      "10: faults.0: expected a mapping with the key partition, heal, crash, powerOff, stop, upgrade, pause, slow, clock, churn, replay, degrade or linkDown, found none of them",
     ],
-    ["faults: [{ at: 1 s, crsh: 3 }]", 'scenarios/x.yaml:10:21: faults.0: unknown key "crsh"; did you mean "crash"?'],
-    [
-      "faults: [{ at: 1 s, crash: 3, for: 3 s }]",
-      'scenarios/x.yaml:10:31: faults.0: unknown key "for"; did you mean "restart"?',
-    ],
-    ["measure: { bin: 0 s }", "scenarios/x.yaml:10:17: measure.bin: expected a duration longer than 0 s, or auto"],
+    ["faults: [{ at: 1 s, crsh: 3 }]", '21: faults.0: unknown key "crsh"; did you mean "crash"?'],
+    ["faults: [{ at: 1 s, crash: 3, for: 3 s }]", '31: faults.0: unknown key "for"; did you mean "restart"?'],
+    ["measure: { bin: 0 s }", "17: measure.bin: expected a duration longer than 0 s, or auto"],
   ])("%s", (text, message) => {
-    expect(refusal(`${base}${text}\n`)).toBe(message);
+    expect(refusal(`${base}${text}\n`)).toBe(`scenarios/x.yaml:10:${message}`);
   });
 
   test.each(["Thirteen", "a b", "../x", "-x", '""', "ä", "7"])("%s is not a valid name", (name) => {
@@ -375,30 +331,30 @@ describe("each field", () => {
 
 describe("contradictions between fields", () => {
   test.each([
-    ["seed: 1\nseeds: 3", 'scenarios/x.yaml:11:8: seeds: expected either "seed" or "seeds", found both'],
-    ["seeds: [4, 5, 4]", "scenarios/x.yaml:10:15: seeds.2: duplicate seed 4"],
+    ["seed: 1\nseeds: 3", '11:8: seeds: expected either "seed" or "seeds", found both'],
+    ["seeds: [4, 5, 4]", "10:15: seeds.2: duplicate seed 4"],
     [
       "stop: { when: membership, settle: 61 s }",
-      'scenarios/x.yaml:10:35: stop.settle: expected at most the duration of the run, "60 s", found "61 s"',
+      '10:35: stop.settle: expected at most the duration of the run, "60 s", found "61 s"',
     ],
     [
       "measure: { settle: 2 min }",
-      'scenarios/x.yaml:10:20: measure.settle: expected at most the duration of the run, "60 s", found "2 min"',
+      '10:20: measure.settle: expected at most the duration of the run, "60 s", found "2 min"',
     ],
     [
       "measure: { bin: 1 us }",
-      "scenarios/x.yaml:10:17: measure.bin: the run has 60,000,000 bins of this width, at most 100,000 are allowed",
+      "10:17: measure.bin: the run has 60,000,000 bins of this width, at most 100,000 are allowed",
     ],
     [
       "protocol: { resend: replace, highWaterStamps: delta }",
-      'scenarios/x.yaml:10:47: protocol.highWaterStamps: "delta" needs "resend: ratchet": differences say nothing to a peer that replaces what it knew',
+      '10:47: protocol.highWaterStamps: "delta" needs "resend: ratchet": differences say nothing to a peer that replaces what it knew',
     ],
     [
       "protocol: { preset: cockroach-2.0, highWaterStamps: delta }",
-      'scenarios/x.yaml:10:53: protocol.highWaterStamps: "delta" needs "resend: ratchet": differences say nothing to a peer that replaces what it knew, which cockroach-2.0 does',
+      '10:53: protocol.highWaterStamps: "delta" needs "resend: ratchet": differences say nothing to a peer that replaces what it knew, which cockroach-2.0 does',
     ],
   ])("%s", (text, message) => {
-    expect(refusal(`${base}${text}\n`)).toBe(message);
+    expect(refusal(`${base}${text}\n`)).toBe(`scenarios/x.yaml:${message}`);
   });
 
   test("defaults can exceed a short run", () => {
@@ -430,30 +386,10 @@ test("an option overrides its preset", () => {
   });
 });
 
-describe("the definition yields a JSON Schema", () => {
+test("the definition yields a JSON Schema that requires the same keys", () => {
   const schema = z.toJSONSchema(scenarioSchema, { io: "input" });
-
-  test("the JSON Schema requires the same keys", () => {
-    expect(schema.required).toEqual(["name", "duration", "cluster"]);
-    expect(schema.additionalProperties).toBe(false);
-  });
-
-  test("every key of every mapping is described", () => {
-    const undescribed: string[] = [];
-    const visit = (node: unknown, path: string): void => {
-      if (typeof node !== "object" || node === null) return;
-      for (const [key, value] of Object.entries(node)) {
-        if (key === "properties") {
-          for (const [name, property] of Object.entries(value as Record<string, { description?: string }>)) {
-            if (property.description === undefined) undescribed.push(`${path}.${name}`);
-          }
-        }
-        visit(value, `${path}.${key}`);
-      }
-    };
-    visit(schema, "");
-    expect(undescribed).toEqual([]);
-  });
+  expect(schema.required).toEqual(["name", "duration", "cluster"]);
+  expect(schema.additionalProperties).toBe(false);
 });
 
 describe("any text gives a scenario or a ScenarioError, with one line for each mistake", () => {

@@ -34,11 +34,8 @@ describe("the printed scenario is equivalent", () => {
   test("also for mutated files that are valid", { tags: "slow" }, () => {
     const count = cases(1000);
     let valid = 0;
-    for (const { file, text } of mutations(
-      files.map((file) => ({ file, text: read(file) })),
-      count,
-      "print",
-    )) {
+    const originals = files.map((file) => ({ file, text: read(file) }));
+    for (const { file, text } of mutations(originals, count, "print")) {
       const scenario = accepted(text, file);
       if (scenario === null) continue;
       valid++;

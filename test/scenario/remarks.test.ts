@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { parse } from "./support.ts";
 
-const scenario = (cluster: string, more = "") =>
-  parse(
-    `name: x\nduration: 60 s\ncluster: { ${cluster} }\nnetwork: { sites: { names: [a, b], latency: 1 ms } }\n${more}`,
-  );
+const twoSites = "network: { sites: { names: [a, b], latency: 1 ms } }\n";
+const remarksOf = (cluster: string, more = "") =>
+  parse(`name: x\nduration: 60 s\ncluster: { ${cluster} }\n${more.startsWith("network") ? "" : twoSites}${more}\n`)
+    .remarks;
 
 test("a common scenario causes no remark", () => {
-  expect(scenario("nodes: 6").remarks).toEqual([]);
-  expect(scenario("nodes: 4, join: { lists: { all: [1] } }").remarks).toEqual([]);
+  expect(remarksOf("nodes: 6")).toEqual([]);
+  expect(remarksOf("nodes: 4, join: { lists: { all: [1] } }")).toEqual([]);
 });
 
 test.each([
@@ -65,13 +65,12 @@ test.each([
     ['stores never publish early: "storeSpacing" is 10 s, and they publish every 10 s anyway'],
   ],
 ])("%s %s", (cluster, more, remarks) => {
-  const text = `name: x\nduration: 60 s\ncluster: { ${cluster} }\n${more.startsWith("network") ? "" : "network: { sites: { names: [a, b], latency: 1 ms } }\n"}${more}\n`;
-  expect(parse(text).remarks).toEqual(remarks);
+  expect(remarksOf(cluster, more)).toEqual(remarks);
 });
 
 test("nodes of two clusters have to stay apart", () => {
   const groups = "groups: [{ name: x, nodes: 2, site: a, cluster: one }, { name: y, nodes: 2, site: b, cluster: two }]";
-  expect(scenario(`${groups}, join: { lists: { x: [1], y: [3] } }`).remarks).toEqual([]);
+  expect(remarksOf(`${groups}, join: { lists: { x: [1], y: [3] } }`)).toEqual([]);
 });
 
 test("a buffer gets a remark unless something has a rate, and `unlimited` is the default", () => {

@@ -1,13 +1,10 @@
 import { expect, test } from "vitest";
 import { backgrounds } from "../../src/gossip/releases/versions.ts";
+import { outlivesDescriptors } from "../../src/scenario/cockroach/descriptor-traffic.ts";
 import { printScenario } from "../../src/scenario/print.ts";
 import { base, parse, refusal, resolvedValues } from "./support.ts";
 
 const workload = (item: string) => `${base}workload:\n  - ${item}\n`;
-const publishers = (from: string) => {
-  const [item] = parse(workload(`{ key: k, from: ${from}, size: 1 B }`)).workload;
-  return item !== undefined && "from" in item ? item.from : undefined;
-};
 
 test("the background traffic of a release, with its defaults", () => {
   expect(parse(workload("use: cockroach-2.1")).workload).toEqual([
@@ -27,18 +24,11 @@ test.each(["use: 25.4", 'use: "25.4"', "use: { version: 25.4 }", 'use: { version
   },
 );
 
+const byDefault = { of: null, at: 0, every: null, burst: null, phase: "fixed", jitter: 0 };
+
 test("an info with its defaults", () => {
   expect(parse(workload('{ key: "k{node}", from: 2, size: 0 B }')).workload).toEqual([
-    {
-      infos: [{ key: "k{node}", size: 0, ttl: Number.POSITIVE_INFINITY }],
-      from: [2],
-      of: null,
-      at: 0,
-      every: null,
-      burst: null,
-      phase: "fixed",
-      jitter: 0,
-    },
+    { ...byDefault, infos: [{ key: "k{node}", size: 0, ttl: Number.POSITIVE_INFINITY }], from: [2] },
   ]);
 });
 
@@ -47,17 +37,15 @@ test("several infos at once, one for each of some nodes, with random phases", ()
     '{ infos: [{ key: "a{of}", size: 1 B }, { key: b, size: 2 B, ttl: 3 s }], from: all, of: eu, every: 4 s, phase: random }';
   expect(parse(workload(item)).workload).toEqual([
     {
+      ...byDefault,
       infos: [
         { key: "a{of}", size: 1, ttl: Number.POSITIVE_INFINITY },
         { key: "b", size: 2, ttl: 3_000_000_000 },
       ],
       from: [1, 2, 3, 4, 5, 6, 7, 8, 9],
       of: [1, 2, 3],
-      at: 0,
       every: 4_000_000_000,
-      burst: null,
       phase: "random",
-      jitter: 0,
     },
   ]);
 });
@@ -79,7 +67,7 @@ test.each([
   ["dallas", [4, 5, 6, 9]],
   ["[8, us, 4, 1]", [1, 4, 5, 6, 8]],
 ])("from: %s", (from, ids) => {
-  expect(publishers(from)).toEqual(ids);
+  expect(parse(workload(`{ key: k, from: ${from}, size: 1 B }`)).workload[0].from).toEqual(ids);
 });
 
 test.each([
@@ -194,4 +182,13 @@ test("an option that another release lacks lapses with a remark, so that an impo
   expect(remarks).toEqual([
     '"systemConfig" of `use` does nothing, since cockroach-22.1 does not gossip this: cockroach-1.0 to cockroach-21.2 do',
   ]);
+});
+
+// The descriptors of version 2.1 last two hours.
+test.each([
+  [["duration=7199 s"], false],
+  [["duration=7200 s"], true],
+  [["duration=7200 s", "workload=[{ use: cockroach-2.1 }]"], false],
+])("with %j, the cluster has to renew descriptors: %s", (overrides, renews) => {
+  expect(outlivesDescriptors(parse(`${base}workload: []`, { overrides }))).toBe(renews);
 });

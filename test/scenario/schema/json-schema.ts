@@ -79,7 +79,11 @@ function kindOf({ kind }: Outline, path: string, isLayered: boolean): Json {
     case "value":
       return orReleaseNumber(kind.schema);
     case "list":
-      return { type: "array", items: schemaOf(kind.item, `${path}[]`, false), ...least(kind.least) };
+      return {
+        type: "array",
+        items: schemaOf(kind.item, `${path}[]`, false),
+        ...(kind.least > 0 && { minItems: kind.least }),
+      };
     case "any keys":
       return { type: "object", additionalProperties: schemaOf(kind.value, `${path}.*`, isLayered) };
     case "forms":
@@ -126,10 +130,6 @@ function formsOf(forms: readonly Outline[], path: string, isLayered: boolean): J
   return schemas.map((schema) =>
     schema.properties === undefined ? schema : { ...schema, properties: { ...takenAway, ...schema.properties } },
   );
-}
-
-function least(items: number): Json {
-  return items === 0 ? {} : { minItems: items };
 }
 
 function requiredOf(fields: ReadonlyMap<string, Outline>): string[] {
@@ -180,7 +180,12 @@ function hasRequired({ kind }: Outline): boolean {
 /** Long kinds that come up again are said once. A definition is called after the first place where it holds. */
 function liftRepeated(schema: Json): { readonly schema: Json; readonly definitions: Json } {
   const counts = new Map<string, number>();
-  visit(schema, (kind) => counts.set(kind, (counts.get(kind) ?? 0) + 1));
+  const count = ({ description, default: _, ...kind }: Json): Json => {
+    const text = JSON.stringify(kind);
+    counts.set(text, (counts.get(text) ?? 0) + 1);
+    return mapParts(kind, count, "");
+  };
+  count(schema);
   const names = new Map<string, string>();
   const definitions: Record<string, Json> = {};
   const lift = (node: Json, path: string): Json => {
@@ -198,35 +203,18 @@ function liftRepeated(schema: Json): { readonly schema: Json; readonly definitio
   return { schema: lift(schema, ""), definitions };
 }
 
-function visit({ description, default: _, ...kind }: Json, each: (kind: string) => void): void {
-  each(JSON.stringify(kind));
-  mapParts(
-    kind,
-    (part) => {
-      visit(part, each);
-      return part;
-    },
-    "",
-  );
-}
-
 /** The schema with each schema in it replaced. */
 function mapParts(node: Json, change: (part: Json, path: string) => Json, path: string): Json {
   const { properties, items, anyOf, additionalProperties } = node;
   const below = (key: string) => (path === "" ? key : `${path}.${key}`);
+  const changed = Object.entries(properties ?? {}).map(([key, part]) => [key, change(part as Json, below(key))]);
   return {
     ...node,
-    ...(properties === undefined
-      ? {}
-      : {
-          properties: Object.fromEntries(
-            Object.entries(properties as Json).map(([key, part]) => [key, change(part as Json, below(key))]),
-          ),
-        }),
-    ...(items === undefined ? {} : { items: change(items as Json, below("item")) }),
-    ...(Array.isArray(anyOf) ? { anyOf: anyOf.map((part, index) => change(part, below(String(index)))) } : {}),
-    ...(typeof additionalProperties === "object"
-      ? { additionalProperties: change(additionalProperties as Json, below("any")) }
-      : {}),
+    ...(properties && { properties: Object.fromEntries(changed) }),
+    ...(items && { items: change(items as Json, below("item")) }),
+    ...(Array.isArray(anyOf) && { anyOf: anyOf.map((part, index) => change(part, below(String(index)))) }),
+    ...(typeof additionalProperties === "object" && {
+      additionalProperties: change(additionalProperties as Json, below("any")),
+    }),
   };
 }

@@ -3,8 +3,11 @@ import { join } from "node:path";
 import { Ajv } from "ajv";
 import { describe, expect, test } from "vitest";
 import { parse as parseYaml } from "yaml";
+import { table } from "../../../scripts/docs/blocks.mjs";
 import { unlimitedWords } from "../../../src/scenario/notation.ts";
 import { type Outline, scenarioOutline } from "../../../src/scenario/outline.ts";
+import { keysOfForm } from "../../../src/scenario/overlay/schema.ts";
+import { shapes } from "../../../src/scenario/overlay/shapes.ts";
 import { eventSchema } from "../../../src/tools/exports/formats/event-schema.ts";
 import { gossipsim, repository, tiny } from "../../cli/support.ts";
 import { base, parse, refusal } from "../support.ts";
@@ -148,4 +151,14 @@ test("fields with file paths are marked as such", () => {
       /\btext\(\s*["'`]the path of/.test(readFileSync(join(folder, file), "utf8")),
   );
   expect(wrong, 'filePath("a CSV file"), not text("the path of a CSV file")').toEqual([]);
+});
+
+test("the table of shapes is up to date (`npm run schema` writes it)", async () => {
+  const code = (name: string) => `\`${name}\``;
+  const rows = [...shapes].map(([kind, { description }]) => [
+    code(kind),
+    description,
+    keysOfForm({ kind })!.slice(1).map(code).join(", "),
+  ]);
+  await expectBlock("topologies.md", "shapes", table("lll", ["shape", "connections", "settings"], rows));
 });

@@ -52,16 +52,7 @@ test("a repair extends the deadline of deliveries, unless the scenario states on
 test.each([
   // A round trip of 200 ms makes a hop 400 ms.
   [{ latencyChanges: [{ latency: 100 * ms }, { latency: ms }] }, [], 2200],
-  [
-    {
-      limits: [
-        { loss: 0, rate: Infinity },
-        { loss: 0.1, rate: Infinity },
-      ],
-    },
-    [],
-    3900,
-  ],
+  [{ limits: [0, 0.1].map((loss) => ({ loss, rate: Infinity })) }, [], 3900],
   [{}, [{ replay: [{ size: 100_000 }] }], 1900],
 ])("the network's %j and the replay %j make it %i ms", (changes, workload, delivery) => {
   const base = scenarioWith([]);

@@ -19,12 +19,8 @@ test.for([
 });
 
 test("the slowest source that does not fit is named", () => {
-  expect(
-    misfit(
-      [3, 7, 10, 4].map((period) => source(period)),
-      10,
-    ).period,
-  ).toBe(7);
+  const sources = [3, 7, 10, 4].map((period) => source(period));
+  expect(misfit(sources, 10).period).toBe(7);
 });
 
 test.for([
@@ -69,37 +65,19 @@ test("each source has its share of the bytes, and a random one takes 200 updates
   ]);
 });
 
+const transient = (until: number, lingers = 0) => ({ until: until * s, lingers: lingers * s });
+
 test.for([
-  ["cockroach-2.1", false, [null, null, [10, 0]]],
-  [
-    "memberlist-lan",
-    false,
-    [
-      [10, 0],
-      [14, 0],
-      [10, 5],
-    ],
-  ],
-  [
-    "memberlist-lan",
-    true,
-    [
-      [10, 0],
-      [10, 0],
-      [10, 5],
-    ],
-  ],
-])(
-  "with %s (sends once: %s) the workload that matters has irregular updates until, and lingering for, %j s",
-  ([preset, sendsOnce, times]) => {
-    const workload = [
-      item("a", { every: "1 s" }),
-      item("b", { every: "4 s", phase: "random" }),
-      item("once", { ttl: "5 s" }),
-      item("small", { from: 1 }),
-    ];
-    const { openings } = rhythmOf(clusterOf(2, { protocol: { preset }, workload }), { ...timing, sendsOnce });
-    const transients = openings.filter(({ at }) => at > 0).map(({ transient }) => transient);
-    expect(transients.map((one) => one && [one.until / s, one.lingers / s])).toEqual(times);
-  },
-);
+  ["cockroach-2.1", false, [null, null, transient(10)]],
+  ["memberlist-lan", false, [transient(10), transient(14), transient(10, 5)]],
+  ["memberlist-lan", true, [transient(10), transient(10), transient(10, 5)]],
+])("with %s (sends once: %s) the workload that matters is irregular at first", ([preset, sendsOnce, expected]) => {
+  const workload = [
+    item("a", { every: "1 s" }),
+    item("b", { every: "4 s", phase: "random" }),
+    item("once", { ttl: "5 s" }),
+    item("small", { from: 1 }),
+  ];
+  const { openings } = rhythmOf(clusterOf(2, { protocol: { preset }, workload }), { ...timing, sendsOnce });
+  expect(openings.filter(({ at }) => at > 0).map((opening) => opening.transient)).toMatchObject(expected);
+});
