@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { parse } from "../scenario/support.ts";
-import { type Recorder, record, second } from "./support.ts";
+import { type Recorder, record, second, sizeOf, ttlOf } from "./support.ts";
 
 // B.12: what a node gossips by itself.
 
@@ -52,21 +52,12 @@ const late = second / 1000;
 function published(recorder: Recorder, key: string, node: number): { time: number; ttl: number; size: number }[] {
   return recorder.infos
     .filter(({ info }) => info.key === key && info.hops === 0 && info.nodeId === node)
-    .map(({ time, info: { ttlStamp, value } }) => ({
-      time,
-      ttl: (Number(ttlStamp) - Number(value.time)) / second,
-      size: value.bytes.length - 5,
-    }));
+    .map(({ time, info }) => ({ time, ttl: ttlOf(info), size: sizeOf(info) }));
 }
 
 describe.each(Object.keys(lines))("version %s", (version) => {
   const run = (nodes: number, duration: string) =>
-    record({
-      nodes,
-      protocol: `preset: cockroach-${version}`,
-      workload: [`{ use: cockroach-${version} }`],
-      duration,
-    });
+    record({ nodes, protocol: `preset: cockroach-${version}`, workload: [`{ use: cockroach-${version} }`], duration });
   let four: Recorder | null = null;
 
   test.each(lines[version]!)("B.12: $key", ({ key, by, every, ttl, size }) => {
@@ -74,7 +65,7 @@ describe.each(Object.keys(lines))("version %s", (version) => {
     for (const node of [1, 2, 3, 4]) {
       const all = published(four, key, node);
       expect(all.length > 0).toBe(by.includes(node));
-      for (const one of all) expect([one.ttl, size === null || one.size]).toEqual([ttl ?? infinity, size ?? true]);
+      for (const one of all) expect([one.ttl, size === null || one.size]).toEqual([ttl ?? Infinity, size ?? true]);
       const times = all.map(({ time }) => time);
       if (every === null) expect(times.length).toBe(by.includes(node) ? 1 : 0);
       else for (const interval of intervals(times)) expect(Math.abs(interval - every * second)).toBeLessThan(late);
@@ -132,17 +123,12 @@ workload: [{ use: cockroach-2.1 }]
   });
 
   test("a lease moves only within its cluster", () => {
-    const recorder = record(
-      parse(`${text}faults: [{ at: 5 s, crash: 3 }]
-`),
-    );
+    const recorder = record(parse(`${text}faults: [{ at: 5 s, crash: 3 }]\n`));
     expect(origins(recorder, "sentinel", 20 * second)).toEqual([1, 4]);
     expect(origins(recorder, "liveness:6", 20 * second)).toEqual([4]);
     expect(origins(recorder, "liveness:2", 20 * second)).toEqual([1]);
   });
 });
-
-const infinity = Number.POSITIVE_INFINITY;
 
 function intervals(times: readonly number[]): number[] {
   const regular = times.filter((time) => time > settled);

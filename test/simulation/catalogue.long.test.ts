@@ -3,20 +3,17 @@ import type { Gossip } from "../../src/gossip/gossip.ts";
 import { Info } from "../../src/gossip/info.ts";
 import type { GossipOptions } from "../../src/gossip/releases/options.ts";
 import type { MessageId } from "../../src/gossip/store/records/message-records.ts";
+import { hour } from "../../src/kernel/time.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
 import { info, madeAt } from "../gossip/support.ts";
 import { Recorder, second } from "./support.ts";
-import { addressOf, TestWorld } from "./world.ts";
+import { addressOf, contented, nothing, TestWorld } from "./world.ts";
 
 const ms = 1_000_000;
 const off = Number.POSITIVE_INFINITY;
-const nothing = new Uint8Array();
 
 /** Without what a node publishes by itself. */
 const quiet: Partial<GossipOptions> = { clientsInterval: off };
-
-/** Whoever has a sentinel and a connection is not stalled, and dials nobody. */
-const contented = (gossip: Gossip) => gossip.addInfo("sentinel", nothing, 0);
 
 const connected = (gossip: Gossip) => gossip.server.connectedNodes().map(({ peerId }) => peerId);
 const farthest = (gossip: Gossip) => gossip.store.mostDistant(() => false);
@@ -117,11 +114,8 @@ describe("D.3 36: a chain of ten nodes without tightening", () => {
     expect(world.gossip(from).outgoing.ids()).toContain(11 - from);
   }
 
-  test.each([
-    [1, 10],
-    [10, 1],
-  ])(
-    "D.3 36: after a connection from %i to %i closes the ring, node 6 is the most distant from node 1, at 5 hops",
+  test.each([1, 10])(
+    "D.3 36: after node %i closes the ring, node 6 is the most distant from node 1, at 5 hops",
     (from) => {
       const world = chain(true);
       close(world, from);
@@ -219,8 +213,6 @@ class CycleWorld {
     };
   }
 }
-
-const hour = 3600 * second;
 
 function counterValue(counter: number): Uint8Array {
   const value = new Uint8Array(8);

@@ -1,14 +1,12 @@
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { expect, it } from "vitest";
 import { fingerprint } from "../../src/measure/events/fingerprint.ts";
 import { buildReport, serializeReport } from "../../src/report/run/report.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
+import { repository } from "../cli/support.ts";
 import { measuredRun, run } from "../running.ts";
 import { parseFile } from "../scenario/support.ts";
 import { isRelease } from "../tier.ts";
-
-const root = join(dirname(fileURLToPath(import.meta.url)), "../..");
 
 /** The project's scenarios, some cut short: what makes runs differ shows within moments. */
 const cases: readonly [name: string, overrides: readonly string[]][] = [
@@ -29,7 +27,7 @@ const cases: readonly [name: string, overrides: readonly string[]][] = [
 ];
 
 const load = (name: string, overrides: readonly string[]) =>
-  parseFile(join(root, "scenarios", `${name}.yaml`), overrides);
+  parseFile(join(repository, "scenarios", `${name}.yaml`), overrides);
 
 function report(scenario: Scenario, seed: number, wire: "counted" | "encoded"): { text: string; fingerprint: string } {
   const one = measuredRun(scenario, seed, wire);

@@ -115,13 +115,8 @@ describe("crashes and stops", () => {
 
   test("B.14, L6: a stop closes streams gracefully, and a crash resets them", () => {
     const reasons = (kind: string) => {
-      const log = record({
-        nodes: 2,
-        join: "line",
-        duration: "6 s",
-        faults: [`{ at: 3 s, ${kind}: 1 }`],
-        workload: [sentinel],
-      });
+      const faults = [`{ at: 3 s, ${kind}: 1 }`];
+      const log = record({ nodes: 2, join: "line", duration: "6 s", faults, workload: [sentinel] });
       expect(log.downs).toEqual([{ time: 3 * second, node: 1 }]);
       return hungUp(log, 3 * second)[0];
     };
@@ -364,4 +359,22 @@ describe("hubs", { tags: "slow" }, () => {
   ])("refuses %j", (crash, message) => {
     expect(() => scenarioOf(fieldsOf({ nodes: 3 }, { crash }))).toThrow(message);
   });
+});
+
+/** Node 3 publishes with a clock that is 8 s ahead, and node 1 publishes under the same key 1 s later. */
+function refusals(first: string, then: string) {
+  const refused: unknown[] = [];
+  const workload = [`{ key: setting, from: 3, at: 2 s, ${first} }`, `{ key: setting, from: 1, at: 3 s, ${then} }`];
+  const faults = ["{ at: 1 s, clock: { node: 3, offset: 8 s } }"];
+  record({ workload, faults }, { probes: [{ refused: (...event) => void refused.push(event) }] });
+  return refused;
+}
+
+test("S4: a value that loses to an older one from a clock that is ahead is reported as refused", () => {
+  expect(refusals("size: 20 B", "size: 30 B")).toEqual([[3 * second, 1, "setting"]]);
+});
+
+test("S4: the same value is no loss, unless it would have lived longer", () => {
+  expect(refusals("size: 0 B", "size: 0 B")).toEqual([]);
+  expect(refusals("size: 0 B, ttl: 5 s", "size: 0 B")).toHaveLength(1);
 });

@@ -66,28 +66,8 @@ const results = Object.fromEntries(
     return [one.id, runs];
   }),
 );
-const sections: readonly Section[] = comparedSections(recordings, results);
-
-interface Section {
-  readonly id: string;
-  readonly title: string;
-  readonly rows: readonly Row[];
-}
-
-interface Row {
-  readonly name: string;
-  readonly rule: string;
-  /** Null: it was not recorded, or never came about. */
-  readonly recorded: Spread | null;
-  readonly simulated: Spread | null;
-  readonly fits: boolean | null;
-}
-
-interface Spread {
-  readonly min: number;
-  readonly median: number;
-  readonly max: number;
-}
+/** The `recorded` and `simulated` of a row are null if it was not recorded, or never came about. */
+const sections = comparedSections(recordings, results);
 
 describe.each(sections)("$title", ({ id, rows }) => {
   const isShort = id === "steady 27";
@@ -111,7 +91,7 @@ describe.each(sections)("$title", ({ id, rows }) => {
 
 describe("the achieved fit is kept", () => {
   const all = sections.flatMap(({ id, rows }) => rows.map((row) => ({ id, row })));
-  const failing = (of: (one: { id: string; row: Row }) => boolean) =>
+  const failing = (of: (one: (typeof all)[number]) => boolean) =>
     all.filter((one) => of(one) && one.row.fits === false).map(({ row }) => comparedCells(row).join(" | "));
 
   test("3 nodes: every metric of the steady state", () => {

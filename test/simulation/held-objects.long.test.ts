@@ -1,6 +1,5 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { queryObjects } from "node:v8";
 import { expect, test } from "vitest";
 import { folderWith, repository } from "../cli/support.ts";
 import { isRelease } from "../tier.ts";
@@ -22,26 +21,18 @@ const limits = { Client: 3, Stream: 3, Connection: 4, Event: 40, InfoRecord: 50,
 /** Each takes a heap snapshot per class. A leak is largest in the last one, at the end of the run. */
 const samples = isRelease ? 4 : 1;
 
-test.skipIf(queryObjects === undefined)(
-  "a cluster with repeated crashes does not leak streams, timers or records",
-  () => {
-    const folder = folderWith({ "churn.yaml": churn });
-    const script = join(repository, "test/simulation/held-objects.mjs");
-    const { stdout, stderr } = spawnSync(
-      process.execPath,
-      ["--no-warnings", script, join(folder, "churn.yaml"), `${samples}`],
-      {
-        encoding: "utf8",
-      },
-    );
-    expect(stderr).toBe("");
-    const counts = JSON.parse(stdout) as Record<string, number>[];
-    expect(counts.length).toBeGreaterThanOrEqual(samples);
-    for (const { Gossip: nodes = 0, ...held } of counts) {
-      expect(nodes).toBeLessThanOrEqual(6 + 5);
-      for (const [name, limit] of Object.entries(limits)) {
-        expect(held[name]! / nodes, name).toBeLessThanOrEqual(limit);
-      }
+test("a cluster with repeated crashes does not leak streams, timers or records", () => {
+  const folder = folderWith({ "churn.yaml": churn });
+  const script = join(repository, "test/simulation/held-objects.mjs");
+  const words = ["--no-warnings", script, join(folder, "churn.yaml"), `${samples}`];
+  const { stdout, stderr } = spawnSync(process.execPath, words, { encoding: "utf8" });
+  expect(stderr).toBe("");
+  const counts = JSON.parse(stdout) as Record<string, number>[];
+  expect(counts.length).toBeGreaterThanOrEqual(samples);
+  for (const { Gossip: nodes = 0, ...held } of counts) {
+    expect(nodes).toBeLessThanOrEqual(6 + 5);
+    for (const [name, limit] of Object.entries(limits)) {
+      expect(held[name]! / nodes, name).toBeLessThanOrEqual(limit);
     }
-  },
-);
+  }
+});

@@ -1,4 +1,7 @@
 import { expect, test } from "vitest";
+import { Random } from "../../src/kernel/random.ts";
+import { sampleOthers } from "../../src/simulation/world.ts";
+import fc from "../property.ts";
 import { parse } from "../scenario/support.ts";
 import { record, second } from "./support.ts";
 
@@ -50,4 +53,17 @@ test("infos take the latency of the path through the graph", () => {
   expect(met(2)).toBeGreaterThanOrEqual(0.3 * second);
   expect(met(3) - met(2)).toBeGreaterThanOrEqual(0.3 * second);
   expect(met(3)).toBeLessThan(2 * second);
+});
+
+test("draws a node's peers like a sample from the list of all others", async () => {
+  const cases = fc
+    .record({ count: fc.integer({ min: 1, max: 30 }), wanted: fc.integer({ min: 0, max: 40 }), seed: fc.string() })
+    .chain((one) => fc.record({ id: fc.integer({ min: 1, max: one.count }) }).map(({ id }) => ({ ...one, id })));
+  await fc.assert(
+    fc.property(cases, ({ id, count, wanted, seed }) => {
+      const others = Array.from({ length: count }, (_, index) => index + 1).filter((other) => other !== id);
+      expect(sampleOthers(new Random(seed), { id, count, wanted })).toEqual(new Random(seed).sample(others, wanted));
+    }),
+    { seed: 1 },
+  );
 });

@@ -39,21 +39,18 @@ describe.each([
 });
 
 /** Nodes that start one after the other, and so do not wait for each other's processors. */
-test.each([
-  { variant: "", mean: 0.02 },
-  { variant: "no-wait-", mean: 0.02 },
-  { variant: "no-markers-", mean: 0.02 },
-  { variant: "before-ratchet-", mean: 0.02 },
-  { variant: "after-ratchet-", mean: 0.02 },
-])("joins with other options are as recorded: $variant", ({ variant, mean }) => {
-  const id = `${variant}staggered-9-dilated`;
-  const { file, set } = scenarioOf(id);
-  const scenario = load(file, set);
-  const runs = Array.from({ length: 50 }, (_, index) => joinOnly(scenario, index + 1));
-  const off = summary(compared({ id }, recordings, runs).rows);
-  expect(off.median).toBeLessThanOrEqual(0.005);
-  expect(off.mean).toBeLessThanOrEqual(mean);
-});
+test.each(["", "no-wait-", "no-markers-", "before-ratchet-", "after-ratchet-"])(
+  "joins with the options %j are as recorded",
+  (variant) => {
+    const id = `${variant}staggered-9-dilated`;
+    const { file, set } = scenarioOf(id);
+    const scenario = load(file, set);
+    const runs = Array.from({ length: 50 }, (_, index) => joinOnly(scenario, index + 1));
+    const off = summary(compared({ id }, recordings, runs).rows);
+    expect(off.median).toBeLessThanOrEqual(0.005);
+    expect(off.mean).toBeLessThanOrEqual(0.02);
+  },
+);
 
 /** Recorded with so much time that hardly anything waited for a core. */
 test.each(["in-phase-16-slowest", "staggered-27-slowest"])(

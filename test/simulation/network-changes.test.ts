@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { parseScenario } from "../../src/scenario/parse.ts";
 import { run } from "../running.ts";
-import { millisecond, Recorder, second } from "./support.ts";
+import { parse } from "../scenario/support.ts";
+import { millisecond, record, second } from "./support.ts";
 
 interface Parts {
   readonly network: string;
@@ -13,7 +13,7 @@ interface Parts {
 const three = "sites: { names: [a, b, c], latency: 10 ms, within: 1 ms }";
 
 /** Runs three nodes, one a site, of which the first publishes every second; returns how long each info took to the second and third node. */
-function delays({ network, cluster = "nodes: 3", faults = "[]", files = {} }: Parts, seed = 1) {
+function delays({ network, cluster = "nodes: 3", faults = "[]", files = {} }: Parts) {
   const text = `
 name: changes
 duration: 60 s
@@ -24,14 +24,8 @@ protocol: { batchDelay: 0 s }
 workload: [{ key: sentinel, from: 1, at: 0 s, size: 10 B }, { key: k, from: 1, at: 10 s, every: 1 s, size: 1000 B }]
 faults: ${faults}
 `;
-  const read = (path: string) => {
-    const found = files[path];
-    if (found === undefined) throw new Error(`no file ${path}`);
-    return found;
-  };
-  const recorder = new Recorder();
-  run(parseScenario({ file: "x.yaml", text, read, overrides: [] }), { seed, probes: [recorder] });
-  const stored = recorder.infos.filter(({ info }) => info.key === "k");
+  const { infos } = record(parse(text, { files, file: "x.yaml" }));
+  const stored = infos.filter(({ info }) => info.key === "k");
   const published = new Map(stored.filter(({ node }) => node === 1).map(({ info, time }) => [info.originStamp, time]));
   return (node: number) =>
     new Map(
@@ -168,8 +162,6 @@ workload: [{ key: "a:{node}", from: all, size: 1546 B, every: 3 s }]
 faults: [{ degrade: { between: [1, 3], rate: 2550 kbit/s }, at: 4 s, for: 10 s }]
 `;
     // The network itself checks the order.
-    expect(() =>
-      run(parseScenario({ file: "slow", text, read: String, overrides: [] }), { seed, probes: [] }),
-    ).not.toThrow();
+    expect(() => run(parse(text), { seed, probes: [] })).not.toThrow();
   },
 );

@@ -34,10 +34,8 @@ const maxIncoming = (recorder: Recorder) => {
 };
 
 interface Case {
-  readonly option: string;
   /** What is written beside the preset. */
   readonly written: string;
-  readonly preset?: string;
   readonly parts?: ScenarioParts;
   /** What the option changes, given the run without and the run with it. */
   readonly shows: (without: Recorder, with_: Recorder) => void;
@@ -45,7 +43,6 @@ interface Case {
 
 const cases: readonly Case[] = [
   {
-    option: "maxHops",
     written: "maxHops: 2",
     parts: { nodes: 8, join: "line" },
     shows(without, with_) {
@@ -53,7 +50,6 @@ const cases: readonly Case[] = [
     },
   },
   {
-    option: "minPeers",
     written: "minPeers: 6",
     parts: { faults: [] },
     shows(without, with_) {
@@ -62,7 +58,6 @@ const cases: readonly Case[] = [
     },
   },
   {
-    option: "peersRoot",
     written: "peersRoot: 2",
     parts: { nodes: 30, faults: [], duration: "1 s" },
     shows(without, with_) {
@@ -72,14 +67,12 @@ const cases: readonly Case[] = [
     },
   },
   {
-    option: "resend",
     written: "resend: replace",
     shows(without, with_) {
       expect(infosSent(with_)).toBeGreaterThan(1.2 * infosSent(without));
     },
   },
   {
-    option: "highWaterStamps",
     written: "highWaterStamps: delta",
     shows(without, with_) {
       const stamps = (recorder: Recorder) =>
@@ -90,7 +83,6 @@ const cases: readonly Case[] = [
     },
   },
   {
-    option: "identity",
     written: "identity: first-request",
     shows(without, with_) {
       const named = (recorder: Recorder) => recorder.sent.filter(({ message }) => message.identity !== null).length;
@@ -99,7 +91,6 @@ const cases: readonly Case[] = [
     },
   },
   {
-    option: "startMarkers",
     written: "startMarkers: false",
     shows(without, with_) {
       const markers = (recorder: Recorder) =>
@@ -110,7 +101,6 @@ const cases: readonly Case[] = [
     },
   },
   {
-    option: "firstSend",
     written: "firstSend: at-once",
     shows(without, with_) {
       /** First Requests that were followed by a delta before any answer had come. */
@@ -127,7 +117,6 @@ const cases: readonly Case[] = [
     },
   },
   {
-    option: "emptyFirstReply",
     written: "emptyFirstReply: false, startMarkers: false",
     parts: { nodes: 2, join: "line", workload: [], faults: [], protocol: "startMarkers: false" },
     shows(without, with_) {
@@ -138,7 +127,6 @@ const cases: readonly Case[] = [
     },
   },
   {
-    option: "clientsInterval",
     written: "clientsInterval: off",
     shows(without, with_) {
       expect(clientsInfos(without).length).toBeGreaterThan(12 * 2);
@@ -146,14 +134,12 @@ const cases: readonly Case[] = [
     },
   },
   {
-    option: "clientsInterval, another one",
     written: "clientsInterval: 500 ms",
     shows(without, with_) {
       expect(clientsInfos(with_).length).toBeGreaterThan(2 * clientsInfos(without).length);
     },
   },
   {
-    option: "clientsTtl",
     written: "clientsTtl: 7 s",
     shows(without, with_) {
       const ttls = (recorder: Recorder) =>
@@ -162,7 +148,6 @@ const cases: readonly Case[] = [
     },
   },
   {
-    option: "stallInterval",
     written: "stallInterval: 20 s",
     // The sentinel ends without a disconnect: only the timer tells.
     parts: { nodes: 3, workload: ['{ key: "sentinel", from: 1, size: 16 B, ttl: 4 s }'], faults: [] },
@@ -173,7 +158,6 @@ const cases: readonly Case[] = [
     },
   },
   {
-    option: "bootstrapInterval",
     written: "bootstrapInterval: 100 ms",
     parts: { nodes: 2, workload: background, faults: [], within: "0 s" },
     shows(without, with_) {
@@ -183,7 +167,6 @@ const cases: readonly Case[] = [
     },
   },
   {
-    option: "cullInterval",
     written: "cullInterval: 1 s, maxHops: 1",
     parts: { nodes: 12, faults: [], duration: "2.5 s", protocol: "maxHops: 1" },
     shows(without, with_) {
@@ -192,7 +175,6 @@ const cases: readonly Case[] = [
     },
   },
   {
-    option: "jitter",
     written: "jitter: 0 %",
     // The first check after the sentinel's end, by the timer alone, leads to a dial.
     parts: {
@@ -212,14 +194,12 @@ const cases: readonly Case[] = [
     },
   },
   {
-    option: "batchDelay",
     written: "batchDelay: 50 ms",
     shows(without, with_) {
       expect(with_.sent.length).toBeLessThan(0.9 * without.sent.length);
     },
   },
   {
-    option: "tightenInterval",
     written: "tightenInterval: 5 s, maxHops: 1",
     parts: { nodes: 8, join: "line", faults: [], protocol: "maxHops: 1" },
     shows(without, with_) {
@@ -229,7 +209,6 @@ const cases: readonly Case[] = [
     },
   },
   {
-    option: "incomingSlack",
     written: "incomingSlack: 2",
     parts: { faults: [] },
     shows(without, with_) {
@@ -239,7 +218,7 @@ const cases: readonly Case[] = [
 ];
 
 describe("every option has an effect, and runs are the same with encoded messages", () => {
-  test.each(cases)("$option", ({ written, parts = {}, shows }) => {
+  test.each(cases)("$written", ({ written, parts = {}, shows }) => {
     const { protocol: baseline = "", ...rest } = parts;
     const all = { ...base, ...rest };
     const without = record({ ...all, protocol: baseline });
@@ -301,8 +280,8 @@ describe("settings of network and host", () => {
       // Without a sentinel it would dial again, and the second stream would share the link.
       protocol: "bootstrapInterval: 10 s",
     };
-    const free = record(parts);
-    const tight = record({ ...parts, network: "host: { up: 1 Mbit/s, down: unlimited }, writeQuota: 1 B" });
+    const slow = { ...parts, network: "host: { up: 1 Mbit/s, down: unlimited }, writeQuota: 1 B" };
+    const [free, tight] = [record(parts), record(slow)];
     const deltas = (recorder: Recorder) =>
       recorder.sent.filter(({ node, message }) => node === 1 && message.delta.length > 0).length;
     expect(deltas(free)).toBeGreaterThan(490);
@@ -311,10 +290,6 @@ describe("settings of network and host", () => {
       .filter(({ node, message }) => node === 2 && message.delta.length > 0)
       .map(({ time, message }) => time - Number(message.delta[0]!.value.time));
     expect(Math.max(...ages.slice(5))).toBeLessThan(0.2 * second);
-    const encoded = record(
-      { ...parts, network: "host: { up: 1 Mbit/s, down: unlimited }, writeQuota: 1 B" },
-      { wire: "encoded" },
-    );
-    expect(encoded.fingerprint()).toBe(tight.fingerprint());
+    expect(record(slow, { wire: "encoded" }).fingerprint()).toBe(tight.fingerprint());
   });
 });

@@ -1,17 +1,23 @@
 import { describe, expect, test } from "vitest";
 import { invariantsProbe } from "../../src/cockroach/invariants/invariants-probe.ts";
-import { parseScenario } from "../../src/scenario/parse.ts";
+import { parse } from "../scenario/support.ts";
 import { millisecond, record, second } from "./support.ts";
 
 function scenarioOf(cluster: string, ...rest: string[]) {
-  const text = ["name: overlay", `cluster: { ${cluster} }`, "network: { sites: { latency: 5 ms } }", ...rest].join(
-    "\n",
-  );
-  return parseScenario({ file: "overlay.yaml", text, read: () => "1,2\n2,3\n3,4\n2,5\n" });
+  const lines = ["name: overlay", `cluster: { ${cluster} }`, "network: { sites: { latency: 5 ms } }", ...rest];
+  return parse(lines.join("\n"), { files: { "scenarios/edges.csv": "1,2\n2,3\n3,4\n2,5\n" } });
 }
 
 const edgesOf = ({ cluster }: ReturnType<typeof scenarioOf>) =>
   cluster.overlay!.connections.map(([from, to]) => `${from}->${to}`).sort();
+
+/** Runs a scenario that expects to converge. */
+function converging(cluster: string, ...rest: string[]) {
+  const scenario = scenarioOf(cluster, ...rest, "expect: { invariants: converge }");
+  const invariants = invariantsProbe(scenario);
+  const run = record(scenario, { probes: invariants.probes });
+  return { scenario, run, broken: invariants.broken() };
+}
 
 /** One info from node 1 through idle nodes. */
 function oneInfo(nodes: number, overlay: string) {
@@ -102,31 +108,17 @@ describe.each(["cockroach-2.1", "cockroach-25.4"])("%s redials a fixed overlay",
     "churn: { every: 1 s, down: 2 s }, until: 8 s",
     "upgrade: { nodes: all, to: cockroach-24.3 }, each: 2 s, drain: 0 s, restart: 1 s",
   ])("after %s", { tags: "slow" }, (fault) => {
-    const scenario = scenarioOf(
-      "nodes: 4, overlay: ring",
-      "duration: 45 s",
-      `protocol: { preset: ${preset} }`,
-      `faults: [{ at: 2 s, ${fault} }]`,
-      "expect: { invariants: converge }",
-    );
-    const invariants = invariantsProbe(scenario);
-    const run = record(scenario, { probes: invariants.probes });
-    expect(invariants.broken()).toBeNull();
+    const rest = ["duration: 45 s", `protocol: { preset: ${preset} }`, `faults: [{ at: 2 s, ${fault} }]`];
+    const { scenario, run, broken } = converging("nodes: 4, overlay: ring", ...rest);
+    expect(broken).toBeNull();
     expect(run.events("accepted").length).toBeGreaterThan(4);
     expect(run.edges()).toEqual(edgesOf(scenario));
   });
 });
 
 test("a star whose hub is gone for good does not converge", () => {
-  const scenario = scenarioOf(
-    "nodes: 4, overlay: star",
-    "duration: 40 s",
-    "faults: [{ at: 2 s, crash: 1 }]",
-    "expect: { invariants: converge }",
-  );
-  const invariants = invariantsProbe(scenario);
-  record(scenario, { probes: invariants.probes });
-  expect(invariants.broken()?.text).toBe("convergence: no streams connect {2} and {3} and {4}");
+  const { broken } = converging("nodes: 4, overlay: star", "duration: 40 s", "faults: [{ at: 2 s, crash: 1 }]");
+  expect(broken?.text).toBe("convergence: no streams connect {2} and {3} and {4}");
 });
 
 test("the invariants notice connections that are not those of the overlay", () => {
@@ -141,13 +133,8 @@ test.each(["ids: round-trip, listen: at-start", "as: restart, within: 3 s, liste
   "a fixed overlay comes up with start: { %s }",
   { tags: "slow" },
   (start) => {
-    const scenario = scenarioOf(
-      `nodes: 6, overlay: ring, start: { ${start} }`,
-      "duration: 40 s",
-      "expect: { invariants: converge }",
-    );
-    const invariants = invariantsProbe(scenario);
-    expect(record(scenario, { probes: invariants.probes }).edges()).toEqual(edgesOf(scenario));
-    expect(invariants.broken()).toBeNull();
+    const { scenario, run, broken } = converging(`nodes: 6, overlay: ring, start: { ${start} }`, "duration: 40 s");
+    expect(run.edges()).toEqual(edgesOf(scenario));
+    expect(broken).toBeNull();
   },
 );

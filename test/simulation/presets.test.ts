@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { GossipOptions, ProtocolOptions } from "../../src/gossip/releases/options.ts";
-import { releases } from "../../src/gossip/releases/versions.ts";
+import { releaseNames, releases } from "../../src/gossip/releases/versions.ts";
 import { valueData } from "../../src/gossip/wire/checksum.ts";
 import { decodeNodeDescriptor } from "../../src/gossip/wire/descriptors.ts";
 import { StampList } from "../../src/gossip/wire/message-stamps.ts";
@@ -17,7 +17,8 @@ import {
   zero,
 } from "../gossip/conversation.ts";
 import { addressOf, descriptor, info, TestNode } from "../gossip/support.ts";
-import { record, scenario, second } from "./support.ts";
+import { parse } from "../scenario/support.ts";
+import { record, scenario, second, ttlOf } from "./support.ts";
 
 /** The options that src/gossip/README.md lists, each with a value that is no preset's, as a scenario file writes it and as it is meant. */
 const options: { readonly [Name in keyof ProtocolOptions]: readonly [written: string, meant: ProtocolOptions[Name]] } =
@@ -71,9 +72,11 @@ const connected = (version: Version) => connectedNode({ options: protocolOf(vers
 interface Row {
   readonly topic: string;
   readonly shown: (version: Version) => unknown;
-  /** For 1.0, 2.0 and 2.1. */
-  readonly expected: readonly [unknown, unknown, unknown];
+  readonly expected: Readonly<Record<Version, unknown>>;
 }
+
+/** The deltas of a client that has sent its first Request, and then its one info. */
+const dumped = [[], ["a"]];
 
 const rows: readonly Row[] = [
   {
@@ -83,11 +86,7 @@ const rows: readonly Row[] = [
       node.accept(requestFrom(2, { delta: Array.from({ length: 64 }, (_, i) => nodeInfo(i + 1)) }));
       return [node.gossip.outgoing.maxSize, node.gossip.server.incoming.maxSize];
     },
-    expected: [
-      [3, 3],
-      [4, 4],
-      [4, 4],
-    ],
+    expected: { "1.0": [3, 3], "2.0": [4, 4], "2.1": [4, 4] },
   },
   {
     topic: "timestamp bytes in infos: length of an info with 10 bytes of data at its origin",
@@ -96,7 +95,7 @@ const rows: readonly Row[] = [
       const { infos } = record({ ...parts, protocol: `preset: cockroach-${version}` });
       return infos.find(({ info }) => info.key === "k")!.info.length;
     },
-    expected: [55, 53, 53],
+    expected: { "1.0": 55, "2.0": 53, "2.1": 53 },
   },
   {
     topic: "client's first full send: what has left before the first reply, and after 1 s",
@@ -111,22 +110,12 @@ const rows: readonly Row[] = [
       node.environment.advance(second);
       return [before, deltas(node.lastDialled)];
     },
-    expected: [
-      [
-        [[], ["a"]],
-        [[], ["a"]],
-      ],
-      [
-        [[], ["a"]],
-        [[], ["a"]],
-      ],
-      [[[]], [[], ["a"]]],
-    ],
+    expected: { "1.0": [dumped, dumped], "2.0": [dumped, dumped], "2.1": [[[]], dumped] },
   },
   {
     topic: "V3, server's first reply when there is nothing to send",
     shown: (version) => kinds(nodeOf(version).accept(requestFrom(2))),
-    expected: [["response-ack"], ["response-ack"], ["response-first", "response-ack"]],
+    expected: { "1.0": ["response-ack"], "2.0": ["response-ack"], "2.1": ["response-first", "response-ack"] },
   },
   {
     topic: "V6, remote stamps: what a client that stays silent is sent of two infos that come one after the other",
@@ -140,11 +129,7 @@ const rows: readonly Row[] = [
       }
       return deltas(stream);
     },
-    expected: [
-      [["a"], ["a", "b"]],
-      [["a"], ["a", "b"]],
-      [["a"], ["b"]],
-    ],
+    expected: { "1.0": [["a"], ["a", "b"]], "2.0": [["a"], ["a", "b"]], "2.1": [["a"], ["b"]] },
   },
   {
     topic: "markers at the start of a stream",
@@ -155,7 +140,7 @@ const rows: readonly Row[] = [
       const accepted = node.accept(makeRequest({ ...requestFrom(4), stamps }));
       return accepted.sent.flatMap(({ delta }) => delta.map(({ key }) => key));
     },
-    expected: [[], [], ["node:3"]],
+    expected: { "1.0": [], "2.0": [], "2.1": ["node:3"] },
   },
   {
     topic: "callbacks on an unchanged value: plain, redundant",
@@ -168,11 +153,7 @@ const rows: readonly Row[] = [
       environment.settle();
       return calls;
     },
-    expected: [
-      [2, 2],
-      [2, 2],
-      [1, 2],
-    ],
+    expected: { "1.0": [2, 2], "2.0": [2, 2], "2.1": [1, 2] },
   },
   {
     topic: "own id in mostDistant",
@@ -181,11 +162,7 @@ const rows: readonly Row[] = [
       node.accept(requestFrom(2, { delta: [nodeInfo(1, 6)] }));
       return node.gossip.store.mostDistant(() => false);
     },
-    expected: [
-      { nodeId: 1, hops: 7 },
-      { nodeId: 1, hops: 7 },
-      { nodeId: 0, hops: 0 },
-    ],
+    expected: { "1.0": { nodeId: 1, hops: 7 }, "2.0": { nodeId: 1, hops: 7 }, "2.1": { nodeId: 0, hops: 0 } },
   },
   {
     topic: "getInfo deletes expired: infos left in the store",
@@ -196,7 +173,7 @@ const rows: readonly Row[] = [
       expect(node.gossip.getInfo("a")).toBeUndefined();
       return node.gossip.store.size;
     },
-    expected: [0, 0, 1],
+    expected: { "1.0": 0, "2.0": 0, "2.1": 1 },
   },
   {
     topic: "stall timer: seconds until a node notices that the sentinel has ended",
@@ -211,7 +188,7 @@ const rows: readonly Row[] = [
       // Shorter than the longest interval of 2.1, or longer than that and shorter than that of the others.
       return waited <= 3 ? "3" : waited <= 38 ? "38" : "more";
     },
-    expected: ["38", "38", "3"],
+    expected: { "1.0": "38", "2.0": "38", "2.1": "3" },
   },
   {
     topic: "sentinel: seconds between two, seconds that one lives",
@@ -219,16 +196,9 @@ const rows: readonly Row[] = [
       const { infos } = record({ nodes: 1, workload: [`{ use: cockroach-${version} }`], duration: "130 s" });
       const sentinels = infos.filter(({ info }) => info.key === "sentinel");
       const [first, next] = sentinels;
-      return [
-        (next!.time - first!.time) / second,
-        (Number(first!.info.ttlStamp) - Number(first!.info.value.time)) / second,
-      ];
+      return [(next!.time - first!.time) / second, ttlOf(first!.info)];
     },
-    expected: [
-      [60, 120],
-      [60, 120],
-      [2.25, 4.5],
-    ],
+    expected: { "1.0": [60, 120], "2.0": [60, 120], "2.1": [2.25, 4.5] },
   },
   {
     topic:
@@ -242,7 +212,7 @@ const rows: readonly Row[] = [
       node.environment.advance(60 * second);
       return dials(node).length > 1;
     },
-    expected: [true, true, false],
+    expected: { "1.0": true, "2.0": true, "2.1": false },
   },
   {
     topic: "M1, jitter: seconds between stall timers of 10 s, drawn 0, 0.5, 1",
@@ -272,11 +242,7 @@ const rows: readonly Row[] = [
       }
       return intervals;
     },
-    expected: [
-      [7.5, 7.5, 7.5],
-      [7.5, 7.5, 7.5],
-      [7.5, 10, 12.5],
-    ],
+    expected: { "1.0": [7.5, 7.5, 7.5], "2.0": [7.5, 7.5, 7.5], "2.1": [7.5, 10, 12.5] },
   },
   {
     topic: "gossip-clients: how often within 10.5 s, seconds that one lives",
@@ -287,25 +253,23 @@ const rows: readonly Row[] = [
       node.gossip.start([]);
       node.environment.settle();
       const hear = (key: string) => {
-        const { ttlStamp, value } = node.gossip.store.get(key)!;
-        lives.add((Number(ttlStamp) - Number(value.time)) / second);
+        lives.add(ttlOf(node.gossip.store.get(key)!));
         count++;
       };
       node.gossip.registerCallback({ prefix: "gossip-clients" }, hear, { redundant: true });
       node.environment.advance(10.5 * second);
       return [count, ...lives];
     },
-    expected: [[0], [0], [5, 4]],
+    expected: { "1.0": [0], "2.0": [0], "2.1": [5, 4] },
   },
   {
     topic: "node ttl in hours",
     shown(version) {
       const node = nodeOf(version);
       node.describe(1, addressOf(1));
-      const { ttlStamp, value } = node.gossip.store.get("node:1")!;
-      return (Number(ttlStamp) - Number(value.time)) / (3600 * second);
+      return ttlOf(node.gossip.store.get("node:1")!) / 3600;
     },
-    expected: [1, 1, 2],
+    expected: { "1.0": 1, "2.0": 1, "2.1": 2 },
   },
   {
     topic: "address reuse: the one who had the address before is erased",
@@ -315,7 +279,7 @@ const rows: readonly Row[] = [
       node.describe(3, addressOf(7));
       return node.gossip.getInfo("node:2")?.length;
     },
-    expected: [0, 0, 0],
+    expected: { "1.0": 0, "2.0": 0, "2.1": 0 },
   },
   {
     topic: "NodeDescriptor fields: build tag, start time, locality addresses as others read them",
@@ -328,16 +292,30 @@ const rows: readonly Row[] = [
       const read = decodeNodeDescriptor(valueData(node.gossip.store.get("node:1")!.value.bytes));
       return [read.buildTag, read.startedAt, read.localityAddresses.length];
     },
-    expected: [
-      ["", 0n, 0],
-      ["", 0n, 0],
-      ["v2.1.0", 7n, 1],
-    ],
+    expected: { "1.0": ["", 0n, 0], "2.0": ["", 0n, 0], "2.1": ["v2.1.0", 7n, 1] },
   },
 ];
 
 describe("F: differences between versions", () => {
   test.each(rows)("F: $topic", ({ shown, expected }) => {
-    expect(versions.map(shown)).toEqual(expected);
+    for (const version of versions) expect(shown(version), version).toEqual(expected[version]);
   });
 });
+
+test.each(releaseNames)(
+  "A.1: release 1.0 beside %s: each node sends infos in its own dialect, on both wires",
+  (other) => {
+    const scenario = parse(`name: s
+duration: 1.5 s
+cluster: { groups: [{ name: a, nodes: 2, protocol: { preset: cockroach-1.0 } }, { name: b, nodes: 2, protocol: { preset: ${other} } }] }
+network: { sites: { latency: 1 ms }, transport: { kind: grpc, compression: snappy } }`);
+    const counted = record(scenario);
+    expect(record(scenario, { wire: "encoded" }).fingerprint()).toBe(counted.fingerprint());
+    const relayed = counted.sent.flatMap(({ node, message }) =>
+      message.delta.filter(({ nodeId }) => nodeId > 2 !== node > 2).map(({ record }) => ({ node, record })),
+    );
+    expect(relayed.length).toBeGreaterThan(0);
+    for (const { node, record } of relayed)
+      expect(record.dialect).toBe(node <= 2 || other === "cockroach-1.0" ? "v1" : "v2");
+  },
+);

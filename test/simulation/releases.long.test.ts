@@ -11,9 +11,8 @@ import {
   responseFrom,
 } from "../gossip/conversation.ts";
 import { addressOf, info, TestNode } from "../gossip/support.ts";
-import { run } from "../running.ts";
 import { parse } from "../scenario/support.ts";
-import { Recorder, record, scenario, second } from "./support.ts";
+import { record, type ScenarioParts, scenario, second, sizeOf, ttlOf } from "./support.ts";
 
 /** What a cluster of three publishes under a key: seconds of the first two, ttl in seconds and size of the value; `use` adds options. */
 function published(release: Release, key: string, { use = "", duration = "8 s" } = {}) {
@@ -30,8 +29,8 @@ function published(release: Release, key: string, { use = "", duration = "8 s" }
     count: own.length,
     /** Of the last two. */
     interval: Math.round(100 * ((times.at(-1) ?? 0) - (times.at(-2) ?? 0))) / 100,
-    ttl: first === undefined ? 0 : (Number(first.info.ttlStamp) - Number(first.info.value.time)) / second,
-    size: first === undefined ? 0 : first.info.value.bytes.length - 5,
+    ttl: first === undefined ? 0 : ttlOf(first.info),
+    size: first === undefined ? 0 : sizeOf(first.info),
   };
 }
 
@@ -40,12 +39,19 @@ const accepts = (release: Release, option: string) =>
     remark.includes("does nothing"),
   );
 
+/** The liveness keys that node 2 of five publishes at once when it takes over from node 1. */
+function takenOver(parts: ScenarioParts): string[] {
+  const { infos } = record({ ...parts, nodes: 5, faults: ["{ crash: 1, at: 10 s }"], duration: "25 s" });
+  const taken = infos.filter(({ info, node }) => node === 2 && info.nodeId === 2 && info.key.startsWith("liveness:"));
+  return taken.filter(({ time }) => time === taken[0]?.time).map(({ info }) => info.key);
+}
+
 /** Mean seconds between two descriptors of a store whose ranges change every 10 ms. */
 const eager = (release: Release, ranges: number) =>
   8 / published(release, "store:2", { use: `rangesPerStore: ${ranges}, storeChangeInterval: 10 ms` }).count;
 
-/** What each option does, as far as one can see it from outside. One that some release changed and that is missing here does not compile. */
-const shows: Readonly<Record<LateOption, (release: Release) => unknown>> = {
+/** What each option does, as far as one can see it from outside. Each that a release has changed must be here. */
+const shows: Readonly<Record<string, (release: Release) => unknown>> = {
   addressReuse(release) {
     const node = new TestNode({ options: releases[release] });
     node.describe(2, addressOf(7));
@@ -125,37 +131,19 @@ const shows: Readonly<Record<LateOption, (release: Release) => unknown>> = {
   storeChangeShare: (release) => Math.round(10 * eager(release, 600)),
   minStoreChanges: (release) => Math.round(100 * eager(release, 10)) / 100,
   maxStoreChanges: (release) => eager(release, 2000) > 0.3,
-  livenessTakeover(release) {
-    const { infos } = record({
-      nodes: 5,
-      protocol: `preset: ${release}`,
-      workload: [`{ use: ${release} }`],
-      faults: ["{ crash: 1, at: 10 s }"],
-      duration: "25 s",
-    });
-    const taken = infos.filter(({ info, node }) => node === 2 && info.nodeId === 2 && info.key.startsWith("liveness:"));
-    return new Set(taken.filter(({ time }) => time === taken[0]?.time).map(({ info }) => info.key)).size;
-  },
+  livenessTakeover: (release) =>
+    new Set(takenOver({ protocol: `preset: ${release}`, workload: [`{ use: ${release} }`] })).size,
   sentinelTtl: (release) => published(release, "sentinel").ttl,
   leaseDuration: (release) => 2 * published(release, "liveness:2", { duration: "12 s" }).interval,
   storeSpacing: (release) => eager(release, 10) > 1.5,
   distsqlVersion: (release) => published(release, "distsql-version:2").count,
 };
 
-type Steps = typeof steps;
-type OptionsOf<Part> = Part extends object ? keyof Part : never;
-type LateRelease = Exclude<keyof Steps, "cockroach-1.0" | "cockroach-2.0" | "cockroach-2.1">;
-type LateOption = {
-  [Name in LateRelease]:
-    | OptionsOf<Steps[Name] extends { protocol: infer Part } ? Part : never>
-    | OptionsOf<Steps[Name] extends { background: infer Part } ? Part : never>;
-}[LateRelease];
-
 const names = releaseNames.filter((name) => name !== "greatdb").reverse();
 const differences = names.slice(3).flatMap((release) => {
-  const step: { protocol?: object; background?: object } = steps[release as LateRelease];
+  const step: { protocol?: object; background?: object } = steps[release];
   const before = names[names.indexOf(release) - 1];
-  const options = Object.keys({ ...step.protocol, ...step.background }) as LateOption[];
+  const options = Object.keys({ ...step.protocol, ...step.background });
   return options.map((option) => ({ release, before: before as Release, option }));
 });
 
@@ -177,14 +165,7 @@ test("connections have the timers of the preset, unless the scenario sets them",
 });
 
 test("a new holder of the liveness range also publishes the records of removed nodes", () => {
-  const { infos } = record({
-    nodes: 5,
-    workload: ["{ use: { version: cockroach-19.1, removedNodes: 2 } }"],
-    faults: ["{ crash: 1, at: 10 s }"],
-    duration: "25 s",
-  });
-  const taken = infos.filter(({ info, node }) => node === 2 && info.nodeId === 2 && info.key.startsWith("liveness:"));
-  const burst = taken.filter(({ time }) => time === taken[0]?.time).map(({ info }) => info.key);
+  const burst = takenOver({ workload: ["{ use: { version: cockroach-19.1, removedNodes: 2 } }"] });
   expect(burst.sort()).toEqual([1, 2, 3, 4, 5, 6, 7].map((id) => `liveness:${id}`));
 });
 
@@ -201,9 +182,9 @@ test("an upgraded node runs the new release, and keeps the options that the scen
   expect(Math.max(...clients)).toBeGreaterThan(5);
   expect(Math.max(...clients)).toBeLessThan(7);
   const stores = own.filter(({ info }) => info.key === "store:2");
-  const ttls = stores.map(({ info }) => (Number(info.ttlStamp) - Number(info.value.time)) / second);
+  const ttls = stores.map(({ info }) => ttlOf(info));
   expect(ttls).toEqual([120, 20, ...ttls.slice(2)]);
-  expect(stores.map(({ info }) => info.value.bytes.length - 5)).toEqual(stores.map(() => 333));
+  expect(stores.map(({ info }) => sizeOf(info))).toEqual(stores.map(() => 333));
 });
 
 test("groups with different releases form one cluster", () => {
@@ -221,10 +202,8 @@ protocol: { preset: cockroach-22.1 }
 workload: [{ use: cockroach-22.1 }]
 `);
   expect([mixed.protocol, mixed.workload]).toEqual([protocol, workload]);
-  const recorder = new Recorder();
-  run(mixed, { seed: 1, probes: [recorder] });
-  const keys = (node: number) =>
-    new Set(recorder.infos.filter((item) => item.node === node).map(({ info }) => info.key));
+  const { infos } = record(mixed);
+  const keys = (node: number) => new Set(infos.filter((item) => item.node === node).map(({ info }) => info.key));
   const clients = [1, 2, 3, 4, 5, 6].filter((node) => keys(1).has(`gossip-clients:${node}`));
   expect(clients).toEqual([1, 2, 3]);
   for (const node of [1, 4, 6]) expect(keys(node)).toEqual(keys(2));

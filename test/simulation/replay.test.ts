@@ -1,16 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { parse } from "../scenario/support.ts";
-import { type Recorder, record, second } from "./support.ts";
-
-interface Given {
-  readonly nodes?: number;
-  readonly start?: string;
-  readonly at?: string;
-  readonly faults?: string;
-}
+import { type Recorder, record, second, sizeOf, ttlOf } from "./support.ts";
 
 /** A run of ten seconds in which the nodes publish these rows, and nothing else by themselves. */
-function replayed(rows: string, { nodes = 3, start = "within: 0 s", at = "0 s", faults = "[]" }: Given = {}): Recorder {
+function replayed(rows: string, { nodes = 3, start = "within: 0 s", at = "0 s", faults = "[]" } = {}): Recorder {
   const text = `name: x
 duration: 10 s
 cluster: { nodes: ${nodes}, autoSentinel: false, start: { ids: at-start, ${start} } }
@@ -26,10 +19,13 @@ faults: ${faults}
 function published({ infos }: Recorder) {
   return infos
     .filter(({ info }) => info.hops === 0 && !info.key.startsWith("node:"))
-    .map(({ time, node, info: { key, value, ttlStamp } }) => {
-      const ttl = (Number(ttlStamp) - Number(value.time)) / second;
-      return [Math.round((time / second) * 1000) / 1000, key, node, value.bytes.length - 5, ttl];
-    });
+    .map(({ time, node, info }) => [
+      Math.round((time / second) * 1000) / 1000,
+      info.key,
+      node,
+      sizeOf(info),
+      ttlOf(info),
+    ]);
 }
 
 const never = Number.POSITIVE_INFINITY;

@@ -5,21 +5,9 @@ import { ArrivalOrder, GoOrder, RoundRobin, type RunQueue } from "../../src/simu
 
 const host: Worker = { id: 1, isSuspended: false, slowness: 1, defer: () => {} };
 
-class Named implements Job {
-  readonly host = host;
-  readonly cost = 0;
-  readonly strand = null;
-  next: Job | null = null;
-  readonly name: string;
+type Named = Job & { readonly name: string };
 
-  constructor(name: string) {
-    this.name = name;
-  }
-
-  run(): void {}
-}
-
-const job = (name: string) => new Named(name);
+const job = (name: string): Named => ({ name, host, cost: 0, strand: null, next: null, run() {} });
 const [a, b, c] = [{}, {}, {}];
 
 function emptied(queue: RunQueue): string[] {

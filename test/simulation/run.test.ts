@@ -58,32 +58,25 @@ describe("two and three nodes", () => {
   });
 });
 
-describe("more nodes", () => {
-  test.each([
-    [10, 60],
-    [24, 60],
-  ])(
-    "D.3 43, D.3 44: %i nodes that know node 1 all learn about each other, and refusals stop",
-    { tags: "slow" },
-    (nodes, duration) => {
-      const recorder = record({ nodes, workload: background, duration: `${duration} s` });
-      expect(fullAt(recorder, nodes)).toBeLessThan(0.5 * second);
-      const refusals = recorder.events("refused");
-      expect(refusals.length).toBeGreaterThanOrEqual(nodes - 4);
-      expect(refusals.length).toBeLessThan(6 * nodes);
-      expect(refusals.filter(({ time }) => time > 30 * second)).toEqual([]);
-    },
-  );
-});
+test.each([10, 24])(
+  "D.3 43, D.3 44: %i nodes that know node 1 all learn about each other, and refusals stop",
+  { tags: "slow" },
+  (nodes) => {
+    const recorder = record({ nodes, workload: background, duration: "60 s" });
+    expect(fullAt(recorder, nodes)).toBeLessThan(0.5 * second);
+    const refusals = recorder.events("refused");
+    expect(refusals.length).toBeGreaterThanOrEqual(nodes - 4);
+    expect(refusals.length).toBeLessThan(6 * nodes);
+    expect(refusals.filter(({ time }) => time > 30 * second)).toEqual([]);
+  },
+);
 
 describe("faults", () => {
+  const withFault = (nodes: number, duration: string, fault: string) =>
+    record({ nodes, workload: background, duration, faults: [fault] });
+
   test("a crashed node returns without memory, and knows all nodes again within seconds", () => {
-    const recorder = record({
-      nodes: 5,
-      workload: background,
-      duration: "30 s",
-      faults: ["{ crash: 3, at: 10 s, restart: 5 s }"],
-    });
+    const recorder = withFault(5, "30 s", "{ crash: 3, at: 10 s, restart: 5 s }");
     expect(recorder.faults.map(({ time, active }) => [time / second, active])).toEqual([
       [10, true],
       [15, false],
@@ -95,18 +88,12 @@ describe("faults", () => {
   });
 
   test("D.3 39: a node whose peers all crash dials them immediately and repeatedly until one returns", () => {
-    const recorder = record({
-      nodes: 3,
-      workload: background,
-      duration: "40 s",
-      faults: ["{ crash: [1, 2], at: 10 s, restart: 5 s }"],
-    });
+    const recorder = withFault(3, "40 s", "{ crash: [1, 2], at: 10 s, restart: 5 s }");
     for (const node of [1, 2]) expect(recorder.storedAt(node, "node:3", 15 * second)).toBeLessThan(18 * second);
   });
 
   test("B.14: a partition is noticed after 6 to 9 s, and the sides reconnect when it heals", { tags: "slow" }, () => {
-    const faults = ["{ partition: [[1, 2, 3], [4, 5, 6]], at: 10.5 s, for: 20 s }"];
-    const recorder = record({ nodes: 6, workload: background, duration: "60 s", faults });
+    const recorder = withFault(6, "60 s", "{ partition: [[1, 2, 3], [4, 5, 6]], at: 10.5 s, for: 20 s }");
     const ends = recorder.events("hung-up").filter(({ event }) => event.reason === "keepalive timed out");
     expect(ends.length).toBeGreaterThan(0);
     const first = Math.min(...ends.map(({ time }) => time));
@@ -165,16 +152,10 @@ describe("the end of a run", () => {
   });
 
   test("or when membership has been complete for the settle time and all faults have ended", () => {
-    const stop = "{ when: membership, settle: 2 s }";
-    const plain = record({ nodes: 4, duration: "60 s", workload: background, stop });
+    const parts = { nodes: 4, duration: "60 s", workload: background, stop: "{ when: membership, settle: 2 s }" };
+    const plain = record(parts);
     expect(plain.endTime).toBe(fullAt(plain, 4) + 2 * second);
-    const faulty = record({
-      nodes: 4,
-      duration: "60 s",
-      workload: background,
-      stop,
-      faults: ["{ crash: 2, at: 10 s, restart: 1 s }"],
-    });
+    const faulty = record({ ...parts, faults: ["{ crash: 2, at: 10 s, restart: 1 s }"] });
     const again = Math.max(...nodeKeys(4).map((key) => faulty.storedAt(2, key, 11 * second)));
     expect(faulty.endTime).toBe(again + 2 * second);
   });

@@ -13,9 +13,6 @@ import { parse } from "../scenario/support.ts";
 export const second = 1_000_000_000;
 export const millisecond = 1_000_000;
 
-/** Nodes have their ids when they start, and dial every address that they are given: most tests are not about joining. */
-export const fromTheStart = "ids: at-start, dialSelf: true";
-
 export interface ScenarioParts {
   readonly nodes?: number;
   readonly duration?: string;
@@ -30,33 +27,34 @@ export interface ScenarioParts {
   readonly host?: string;
 }
 
-/** Nodes publish only what the test lists, so there is no sentinel unless it lists one. */
+/**
+ * Nodes publish only what the test lists, so there is no sentinel unless it lists one. They have their ids when they
+ * start, and dial every address that they are given: most tests are not about joining.
+ */
 export function scenario(parts: ScenarioParts = {}): Scenario {
-  const {
-    nodes = 3,
-    duration = "5 s",
-    join = "first",
-    within = "0 s",
-    latency = "1 ms",
-    network = "",
-    protocol = "",
-  } = parts;
-  const { workload = [], faults = [], stop = "", host = "" } = parts;
+  const { nodes = 3, duration = "5 s", join = "first", within = "0 s", latency = "1 ms" } = parts;
+  const { network = "", protocol = "", workload = [], faults = [], stop = "", host = "" } = parts;
   const lines = [
     "name: test",
     `duration: ${duration}`,
     ...(stop === "" ? [] : [`stop: ${stop}`]),
-    `cluster: { nodes: ${nodes}, autoSentinel: false, join: ${join}, start: { ${fromTheStart}, within: ${within} } }`,
+    `cluster: { nodes: ${nodes}, autoSentinel: false, join: ${join}, start: { ids: at-start, dialSelf: true, within: ${within} } }`,
     `network: { sites: { latency: ${latency} }${network === "" ? "" : `, ${network}`} }`,
     ...(host === "" ? [] : [`host: ${host}`]),
     `protocol: { ${protocol} }`,
     workload.length === 0 ? "workload: []" : "workload:",
     ...workload.map((item) => `  - ${item}`),
-    "faults:",
+    ...(faults.length === 0 ? [] : ["faults:"]),
     ...faults.map((fault) => `  - ${fault}`),
-  ].filter((line) => !(line === "faults:" && faults.length === 0));
+  ];
   return parse(lines.join("\n"), { file: "test.yaml" });
 }
+
+/** The seconds that an info lives. */
+export const ttlOf = ({ ttlStamp, value }: Info) => (Number(ttlStamp) - Number(value.time)) / second;
+
+/** The bytes of an info's value, without the 5 of its checksum and tag. */
+export const sizeOf = ({ value }: Info) => value.bytes.length - 5;
 
 export interface Happening {
   readonly time: number;
@@ -65,8 +63,8 @@ export interface Happening {
 export interface Sent extends Happening {
   readonly message: Request | Response;
 }
-export interface Connected extends Happening {
-  readonly event: ConnectionEvent;
+export interface Connected<Type = string> extends Happening {
+  readonly event: ConnectionEvent & { type: Type };
 }
 
 /** Keeps all that happens in a run. */
@@ -104,15 +102,8 @@ export class Recorder implements Probe {
 
   messageSent(time: number, node: number, message: Request | Response): void {
     this.sent.push({ time, node, message });
-    this.#add(
-      "sent",
-      time,
-      node,
-      message.kind,
-      message.length,
-      message.stamps.count,
-      ...message.delta.map(({ key }) => key),
-    );
+    const keys = message.delta.map(({ key }) => key);
+    this.#add("sent", time, node, message.kind, message.length, message.stamps.count, ...keys);
   }
 
   messageReceived(time: number, node: number, message: Request | Response): void {
@@ -124,8 +115,6 @@ export class Recorder implements Probe {
     this.infos.push({ time, node, info });
     this.#add("stored", time, node, info.key, Number(info.originStamp), Number(info.ttlStamp), info.hops, info.peerId);
   }
-
-  refused(): void {}
 
   calledBack(_time: number, _node: number, count: number): void {
     this.callbacks += count;
@@ -170,10 +159,8 @@ export class Recorder implements Probe {
   }
 
   /** Connection events of one kind. */
-  events<T extends ConnectionEvent["type"]>(type: T): (Happening & { event: ConnectionEvent & { type: T } })[] {
-    return this.connections.filter(({ event }) => event.type === type) as (Happening & {
-      event: ConnectionEvent & { type: T };
-    })[];
+  events<T extends ConnectionEvent["type"]>(type: T): Connected<T>[] {
+    return this.connections.filter(({ event }) => event.type === type) as Connected<T>[];
   }
 
   /** Bytes sent: what messages count themselves. */
@@ -183,10 +170,8 @@ export class Recorder implements Probe {
 
   /** When `node` first stored `key`, from `after` on; Infinity when never. */
   storedAt(node: number, key: string, after = 0): number {
-    return (
-      this.infos.find((one) => one.node === node && one.info.key === key && one.time >= after)?.time ??
-      Number.POSITIVE_INFINITY
-    );
+    const first = this.infos.find((one) => one.node === node && one.info.key === key && one.time >= after);
+    return first?.time ?? Number.POSITIVE_INFINITY;
   }
 
   /** The directed edges at a time: accepted and not left. */

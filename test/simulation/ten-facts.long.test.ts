@@ -49,9 +49,7 @@ class Watch {
             look(time);
             const one = { time, from, to, message };
             this.sent.push(one);
-            const ofStream = this.streams.get(stream);
-            if (ofStream === undefined) this.streams.set(stream, [one]);
-            else ofStream.push(one);
+            this.streams.getOrInsert(stream, []).push(one);
           },
           messageReceived: (time, to, message, from) => this.received.push({ time, from, to, message }),
           connection: (time, node, event) => this.events.push({ time, node, event }),

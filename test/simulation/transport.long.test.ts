@@ -1,9 +1,8 @@
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
 import { run } from "../running.ts";
+import { parseFile } from "../scenario/support.ts";
 import { second } from "./support.ts";
 
 type Row = "protobuf" | "after snappy" | "framed" | "TCP payload" | "IP" | "TCP payload, TLS" | "IP, TLS";
@@ -78,9 +77,7 @@ function bytesPerMessage(nodes: 3 | 9): Readonly<Record<Row, number>> {
 
 function bytesInOneRun(nodes: number, seed: number, kind: "grpc" | "grpc-tls"): Partial<Record<Row, number>> {
   const file = join(import.meta.dirname, `../../scenarios/reference/in-phase-${nodes}.yaml`);
-  const read = (path: string) => readFileSync(path, "utf8");
-  const overrides = [`network.transport={ kind: ${kind}, compression: snappy }`];
-  const scenario = parseScenario({ file, text: read(file), read, overrides });
+  const scenario = parseFile(file, [`network.transport={ kind: ${kind}, compression: snappy }`]);
   const isInside = (time: number) => time >= 10 * second && time < 70 * second;
   let messages = 0;
   const sums = { protobuf: 0, compressed: 0, framed: 0, payload: 0, packets: 0 };

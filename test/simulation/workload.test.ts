@@ -1,15 +1,13 @@
 import { describe, expect, test } from "vitest";
-import { record, second } from "./support.ts";
+import { mean } from "../../src/kernel/sum.ts";
+import { millisecond, record, second, sizeOf } from "./support.ts";
 
-/** What one node publishes by itself: time and bytes of value (without checksum and tag, 5 bytes) of each. */
+/** What one node publishes by itself: time and bytes of value   of each. */
 function published(item: string, duration = "2000 s", seed = 1) {
   const { infos } = record({ nodes: 1, duration, protocol: "clientsInterval: off", workload: [item] }, { seed });
-  return infos
-    .filter(({ info }) => info.key === "k")
-    .map(({ time, info }) => ({ time, size: info.value.bytes.length - 5 }));
+  return infos.filter(({ info }) => info.key === "k").map(({ time, info }) => ({ time, size: sizeOf(info) }));
 }
 
-const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
 const gaps = (of: readonly { readonly time: number }[]) => of.slice(1).map(({ time }, index) => time - of[index]!.time);
 
 describe("intervals", () => {
@@ -57,9 +55,8 @@ test("a burst has the given number of infos at the given distance", () => {
     "22 s",
   );
   const offsets = times.map(({ time }) => time - times[0]!.time);
-  const ms = 1_000_000;
   const tens = [0, 10 * second, 20 * second];
-  expect(offsets).toEqual(tens.flatMap((start) => [start, start + 5 * ms, start + 10 * ms]));
+  expect(offsets).toEqual(tens.flatMap((start) => [start, start + 5 * millisecond, start + 10 * millisecond]));
 });
 
 test("a tombstone of five bytes replaces an info on all nodes, and expires with its ttl", () => {
@@ -69,13 +66,8 @@ test("a tombstone of five bytes replaces an info on all nodes, and expires with 
     workload: ["{ key: k, from: 1, size: 1 KiB, at: 2 s }", "{ key: k, from: 1, size: 0 B, at: 10 s, ttl: 5 s }"],
   });
   const held = infos.filter(({ info }) => info.key === "k");
-  const lengths = held.map(({ node, info }) => [node, info.value.bytes.length]);
-  expect(
-    lengths
-      .filter(([, length]) => length === 5)
-      .map(([node]) => node)
-      .sort(),
-  ).toEqual([1, 2, 3]);
+  const tombstones = held.filter(({ info }) => info.value.bytes.length === 5);
+  expect(tombstones.map(({ node }) => node).sort()).toEqual([1, 2, 3]);
   expect(held.filter(({ time }) => time > 10 * second).every(({ info }) => info.value.bytes.length === 5)).toBe(true);
 });
 

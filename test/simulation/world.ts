@@ -18,9 +18,14 @@ import { second } from "./support.ts";
 
 export const addressOf = (id: number) => `node${id}:26257`;
 
+export const nothing = new Uint8Array();
+
+/** Whoever has a sentinel and a connection is not stalled, and dials nobody. */
+export const contented = (gossip: Gossip) => gossip.addInfo("sentinel", nothing, 0);
+
 export interface NodeStart {
-  /** Whom the node is told of; addresses, or ids of nodes. */
-  readonly join?: readonly (number | string)[];
+  /** The ids of the nodes that it is told of. */
+  readonly join?: readonly number[];
   readonly options?: Partial<GossipOptions>;
   readonly clusterId?: Uint8Array;
   /** Where an address leads to for this node, given where it leads to by itself. */
@@ -72,11 +77,7 @@ export class TestWorld {
     const life = (this.#lives.get(id) ?? 0) + 1;
     this.#lives.set(id, life);
     const address = addressOf(id);
-    let endpoint = this.#endpoints.get(address);
-    if (endpoint === undefined) {
-      endpoint = this.#network.attach(id, 0);
-      this.#endpoints.set(address, endpoint);
-    }
+    const endpoint = this.#endpoints.getOrInsertComputed(address, () => this.#network.attach(id, 0));
     const options = { ...v21, ...given.options };
     this.#options.set(id, options);
     const process = new BareProcess({
@@ -111,7 +112,7 @@ export class TestWorld {
     this.hosts.set(id, host);
     given.before?.(host.gossip);
     host.listen();
-    host.join(join.map((target) => (typeof target === "number" ? addressOf(target) : target)));
+    host.join(join.map(addressOf));
     if (describes) host.gossip.setNodeDescriptor(descriptor(id, address));
     return host.gossip;
   }
@@ -124,10 +125,6 @@ export class TestWorld {
 
   gossip(id: number): Gossip {
     return this.hosts.get(id)!.gossip;
-  }
-
-  endpoint(id: number): Endpoint {
-    return this.#endpoints.get(addressOf(id))!;
   }
 
   /** The options of a node, to be changed while it runs. */
