@@ -7,13 +7,12 @@ import { warnIfTooLarge } from "../../runner/memory/memory-shortfall.ts";
 import { exitCode } from "../../runner/terminal/exit-code.ts";
 import type { Io } from "../../runner/terminal/io.ts";
 import type { Simulator } from "../../runner/threads/simulator.ts";
-import { readLayers, type ScenarioSource } from "../../scenario/layers.ts";
+import { readLayers } from "../../scenario/layers.ts";
 import { ScenarioError } from "../../scenario/scenario-error.ts";
-import { type ExploreRequest, folderFor } from "./request.ts";
+import type { ExploreRequest } from "./request.ts";
 import { Explorer, type TryAll } from "./search/explorer.ts";
 import { type ExploredRun, isAsWritten, worstOf } from "./search/found.ts";
-import type { Goal } from "./search/goal.ts";
-import { goalOf } from "./search/goal.ts";
+import { type Goal, goalOf } from "./search/goal.ts";
 import { type Counterexample, shrinkBug } from "./search/shrink-bug.ts";
 import { Space } from "./search/space.ts";
 import { formatNeeded } from "./search/text.ts";
@@ -31,14 +30,14 @@ export async function exploreFile(
   const { source, space } = readFile(file, request, io);
   const { scenario } = space.asWritten;
   const { name } = scenario;
-  const folder = folderFor(request, name);
+  const folder = `${request.out.replace(/(?<=.)[/\\]+$/, "")}/${name}-explore`;
   checkSaveFile(request, io);
   new Remarks([scenario]).show(request, io);
   if (!request.quiet) warnIfTooLarge(scenario, io);
   const hasCode = hasModule(scenario);
-  return withTrials({ ...request, folder, hasCode, total: request.runs }, simulator, io, async (trials) => {
+  return withTrials({ ...request, folder, hasCode, total: request.runs }, simulator, io, async (runTrials) => {
     const seeksFailure = goalOf(space).kind === "violation";
-    const tryAll: TryAll = (jobs) => trials.run(jobs.map((job) => ({ ...job, seeksFailure })));
+    const tryAll: TryAll = (jobs) => runTrials(jobs.map((job) => ({ ...job, seeksFailure })));
     const explorer = new Explorer(space, tryAll, request.seed);
     const until = io.now() + (request.timeoutMs ?? Number.POSITIVE_INFINITY);
     await explorer.search(request.runs, () => io.now() < until);
@@ -50,7 +49,7 @@ export async function exploreFile(
       const variant = explorer.variantOf(worst);
       if (goal.kind === "violation" && (hasCode || space.plan !== null))
         return described(await shrinkBug(worst, variant, { space, tryAll, maxRuns }), worst.seed, source.file);
-      return shrinkWorst({ ...variant, source, goal, worst, asWritten }, { trials, simulator, maxRuns });
+      return shrinkWorst({ ...variant, source, goal, worst, asWritten }, { runTrials, simulator, maxRuns });
     };
     const isWanted = request.shrinkRuns > 0 || request.save !== null;
     const shrunk = worst !== null && isWanted ? await shrink(worst, request.shrinkRuns) : null;
@@ -64,11 +63,7 @@ export async function exploreFile(
   });
 }
 
-function readFile(
-  file: string,
-  { overrides, inventsFaults }: ExploreRequest,
-  io: Io,
-): { readonly source: ScenarioSource; readonly space: Space } {
+function readFile(file: string, { overrides, inventsFaults }: ExploreRequest, io: Io) {
   try {
     const source = readSource(file, overrides, io);
     return { source, space: new Space(readLayers(source), { read: source.read, inventsFaults }) };

@@ -22,8 +22,3 @@ export interface ExploreRequest {
   readonly json: boolean;
   readonly quiet: boolean;
 }
-
-/** Where the report goes, as the user would name it. */
-export function folderFor({ out }: Pick<ExploreRequest, "out">, name: string): string {
-  return `${out.replace(/(?<=.)[/\\]+$/, "")}/${name}-explore`;
-}

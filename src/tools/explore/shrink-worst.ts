@@ -1,7 +1,9 @@
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Simulator } from "../../runner/threads/simulator.ts";
 import { assign, type ScenarioSource } from "../../scenario/layers.ts";
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
 import { completeScenario } from "../../scenario/parse.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import type { WrittenMapping } from "../../scenario/written.ts";
 import { explainMetric } from "../explain/explain-metric.ts";
 import { isExplainable } from "../explain/explainable.ts";
@@ -12,7 +14,7 @@ import { badnessOf, expectationOf, type Goal } from "./search/goal.ts";
 import { shrink } from "./search/shrink.ts";
 import { formatGoalValue, formatNeeded } from "./search/text.ts";
 import { isUnproven, type Trial } from "./trial.ts";
-import type { Trials } from "./trials.ts";
+import type { RunTrials } from "./trials.ts";
 import type { Smallest } from "./write-exploration.ts";
 
 export interface WorstRun {
@@ -26,7 +28,7 @@ export interface WorstRun {
 }
 
 export interface ShrinkWorstOptions {
-  readonly trials: Trials;
+  readonly runTrials: RunTrials;
   readonly simulator: Simulator;
   readonly maxRuns: number;
 }
@@ -37,14 +39,10 @@ export interface ShrinkWorstOptions {
  */
 export async function shrinkWorst(
   found: WorstRun,
-  { trials, simulator, maxRuns }: ShrinkWorstOptions,
+  { runTrials, simulator, maxRuns }: ShrinkWorstOptions,
 ): Promise<Smallest> {
   const { source, goal, worst } = found;
-  const tryOnce = async (scenario: ReturnType<typeof completeScenario>): Promise<Trial> => {
-    const [trial] = await trials.run([{ scenario, seed: worst.seed }]);
-    if (trial === undefined) throw new Error("a run without a result");
-    return trial;
-  };
+  const tryOnce = async (scenario: Scenario) => assertDefined((await runTrials([{ scenario, seed: worst.seed }]))[0]);
   const shrunk = await shrink(treeOf(found), {
     shows: async (scenario) => showsTheSame(found, await tryOnce(scenario)),
     read: source.read,

@@ -105,8 +105,8 @@ export const tryScenario = blocking(resumableTrial);
 /** Part of a failure's identity, which journals store. */
 const missingSuffix = " is missing";
 
-export function isMissingEvent(failure: Failure | undefined): boolean {
-  return failure?.name.endsWith(missingSuffix) ?? false;
+export function isMissingEvent({ name }: Failure): boolean {
+  return name.endsWith(missingSuffix);
 }
 
 /** The metric whose limit was violated; for any other failure, a name that no metric has. */

@@ -22,11 +22,8 @@ interface TrialJob extends Omit<TrialQuestion, "about"> {
   readonly seed: number;
 }
 
-/** Runs scenarios, and remembers in a journal what came of them. */
-export interface Trials {
-  /** All of them, as many at a time as there are threads; results in the same order. */
-  run(jobs: readonly TrialJob[]): Promise<Trial[]>;
-}
+/** Runs scenarios, as many at a time as there are threads, and remembers in a journal what came of them. */
+export type RunTrials = (jobs: readonly TrialJob[]) => Promise<Trial[]>;
 
 /** Equal for equal runs. Unlike the runs of sweeps, these depend on what the scenario expects. */
 function keyOf({ scenario, seed, seeksFailure = false }: TrialJob): string {
@@ -55,7 +52,7 @@ export async function withTrials<Result>(
   { folder, total, jobs, quiet, hasCode }: TrialsOptions,
   simulator: Simulator,
   io: Io,
-  action: (trials: Trials) => Promise<Result>,
+  action: (runTrials: RunTrials) => Promise<Result>,
 ): Promise<Result> {
   const journal = `${folder}.journal`;
   checkReportFolder(resolve(io.cwd, folder), folder);
@@ -73,8 +70,7 @@ export async function withTrials<Result>(
       return trial;
     };
     try {
-      const trials: Trials = { run: (all) => inParallel(all, jobs, tryOne) };
-      return await closingOnAbort(io.interrupted, simulator, () => action(trials));
+      return await closingOnAbort(io.interrupted, simulator, () => action((all) => inParallel(all, jobs, tryOne)));
     } catch (error) {
       progress.clear();
       if (io.interrupted.aborted) io.err(`gossipsim: finished runs are in ${journal}; ${resumeAdvice(io.noCache)}\n`);

@@ -38,16 +38,10 @@ export function checkSaveFile({ save }: ExploreRequest, { cwd }: Io): void {
 export async function writeExploration(
   found: Omit<ExplorationResult, "shrunk">,
   smallest: Smallest | null,
-  {
-    charts,
-    json: printsJson,
-    quiet,
-    save,
-    folder,
-    simulator,
-  }: ExploreRequest & { readonly folder: string; readonly simulator: Simulator },
+  request: ExploreRequest & { readonly folder: string; readonly simulator: Simulator },
   io: Io,
 ): Promise<void> {
+  const { charts, json: printsJson, quiet, save, folder, simulator } = request;
   const { interrupted } = io;
   const { runs = 0, needed = [], isMinimal = false } = smallest?.shrunk ?? {};
   const result = { ...found, shrunk: smallest === null ? null : { runs, needed, isMinimal } };

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { readLayers } from "../../../src/scenario/layers.ts";
+import { kindsOfFault } from "../../../src/tools/explore/search/fault-plan.ts";
 import { Space } from "../../../src/tools/explore/search/space.ts";
-import { kindsOfFault } from "../../../src/tools/explore/search/tried-faults.ts";
 
 const text = `{ name: s, duration: 60 s, protocol: { preset: memberlist-lan }, cluster: { nodes: 5 },
   network: { sites: { latency: 10 ms } }, workload: [{ key: k, from: 1, size: 8 B, at: 1 s, every: 2 s }] }`;

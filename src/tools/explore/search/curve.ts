@@ -6,11 +6,17 @@ import { formatGoal } from "./text.ts";
 /** The chart of a search: the worst value so far, and the number of different situations seen. */
 export function explorationPicture({ name, goal, runs }: ExplorationResult): Picture {
   const quantity = goal.kind === "metric" ? goal.metric.unit : "ratio";
+  const pointOf = (badness: number, index: number) => ({
+    x: index + 1,
+    y: Number.isFinite(badness) ? Math.abs(badness) : Number.NaN,
+  });
+  const each = runs.map(({ badness }, index) => pointOf(badness, index));
   let worst = Number.NEGATIVE_INFINITY;
   const best = runs.map(({ badness }, index) => {
     if (Number.isFinite(badness)) worst = Math.max(worst, badness);
-    return { x: index + 1, y: Number.isFinite(worst) ? Math.abs(worst) : Number.NaN };
+    return pointOf(worst, index);
   });
+  const seen = runs.map(({ situations }, index) => ({ x: index + 1, y: situations }));
   const x = { title: "run", quantity: "count" } as const;
   const title = goal.kind === "metric" ? goal.metric.name : "ratio to the nearest limit";
   return {
@@ -24,16 +30,7 @@ export function explorationPicture({ name, goal, runs }: ExplorationResult): Pic
         x,
         y: { title, quantity },
         curves: [
-          {
-            label: "each run",
-            kind: "dots",
-            radius: 3,
-            look: { colour: colours.one },
-            points: runs.map(({ badness }, index) => ({
-              x: index + 1,
-              y: Number.isFinite(badness) ? Math.abs(badness) : Number.NaN,
-            })),
-          },
+          { label: "each run", kind: "dots", radius: 3, look: { colour: colours.one }, points: each },
           { label: "worst so far", kind: "steps", look: { colour: colours.second }, points: best },
         ],
       },
@@ -41,14 +38,7 @@ export function explorationPicture({ name, goal, runs }: ExplorationResult): Pic
         title: "coverage: patterns of node and connection events seen so far",
         x,
         y: { title: "patterns", quantity: "count" },
-        curves: [
-          {
-            label: "coverage",
-            kind: "steps",
-            look: { colour: colours.first },
-            points: runs.map(({ situations }, index) => ({ x: index + 1, y: situations })),
-          },
-        ],
+        curves: [{ label: "coverage", kind: "steps", look: { colour: colours.first }, points: seen }],
       },
     ],
   };

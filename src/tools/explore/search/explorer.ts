@@ -4,14 +4,14 @@ import { durability } from "../../../measure/readable/lost-keys.ts";
 import { isOf, traitsOf } from "../../../scenario/metrics/catalog.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { unproven } from "../../../simulation/convergence.ts";
-import { isMissingEvent, isUnproven, metricOfFailure, type Trial } from "../trial.ts";
+import { type Failure, isMissingEvent, isUnproven, metricOfFailure, type Trial } from "../trial.ts";
 import { withField, without } from "./edits.ts";
+import { kindsOfFault } from "./fault-plan.ts";
 import { caveatsOf, type ExploredRun, type TriedFaults } from "./found.ts";
 import { badnessOf, type Goal, goalOf } from "./goal.ts";
 import { patienceFor } from "./recovery.ts";
 import { Search, type Variation } from "./search.ts";
 import type { Space, Variant } from "./space.ts";
-import { kindsOfFault } from "./tried-faults.ts";
 
 /** Runs these, as many at a time as it can; the results are in the same order. */
 export type TryAll = (jobs: readonly { readonly scenario: Scenario; readonly seed: number }[]) => Promise<Trial[]>;
@@ -63,14 +63,12 @@ export class Explorer {
   get faults(): TriedFaults {
     const { plan, recovery, skipped, base } = this.#space;
     const { invariants, expect } = base.scenario;
-    const checked = [
-      ...new Set([...(invariants === null ? [] : ["invariants"]), ...expect.map(({ metric }) => metric)]),
-    ];
+    const expected = new Set([...(invariants === null ? [] : ["invariants"]), ...expect.map(({ metric }) => metric)]);
     return {
       tried: this.#tried,
       invented: plan,
       recovery,
-      checked,
+      checked: [...expected],
       skipped,
       whyUnproven: this.#whyUnproven,
       slowRuns: this.#slowRuns,
@@ -92,12 +90,10 @@ export class Explorer {
         space.chooseLimits(trial.metrics ?? {});
       }
       const isJudged = this.goal.kind === "violation" && variant !== space.asWritten;
-      this.#record(
-        variation,
-        isJudged
-          ? await this.#confirmed(variant, await this.#dueToFaults(variant, trial, seed), seed)
-          : { variant, trial },
-      );
+      const outcome = isJudged
+        ? await this.#confirmed(variant, await this.#dueToFaults(variant, trial, seed), seed)
+        : { variant, trial };
+      this.#record(variation, outcome);
       if (this.#huntsBugs && this.#hasFailure) return;
     }
   }
@@ -176,8 +172,6 @@ interface Outcome {
   readonly variant: Variant;
   readonly trial: Trial;
 }
-
-type Failure = Trial["failures"][number];
 
 /** Whether a longer run might not have this failure, and a shorter one have it for no good reason. */
 export function isJudgedAtEnd(failure: Failure): boolean {

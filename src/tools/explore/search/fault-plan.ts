@@ -1,6 +1,7 @@
 import { type Duration, second, type Time } from "../../../kernel/time.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import type { InventedKind } from "../../../scenario/explore/schema.ts";
+import type { Fault } from "../../../scenario/faults/settings.ts";
 import { hasWallClock } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { horizonOf, lastWriteOf, wholeSeconds } from "./recovery.ts";
@@ -36,4 +37,19 @@ export function formatIdle(idle: readonly InventedKind[]): string {
   return idle.some((kind) => kind !== "clock")
     ? `${idle.join(", ")} cannot affect this one node`
     : "clock cannot affect this protocol, which has no wall clock";
+}
+
+/** In the words of `explore.faults`, where it has one. */
+export function kindsOfFault(fault: Fault): string[] {
+  if (fault.kind === "heal") return [];
+  if (fault.kind === "one-way") return ["partition"];
+  if (fault.kind === "powerOff") return ["crash"];
+  if (fault.kind !== "degrade") return [fault.kind];
+  const has = {
+    loss: fault.loss > 0,
+    delay: fault.latency > 1,
+    duplicate: fault.duplicate > 0,
+    rate: fault.rate < Infinity,
+  };
+  return Object.entries(has).flatMap(([kind, is]) => (is ? kind : []));
 }

@@ -1,7 +1,7 @@
 import { sumBy } from "../../../kernel/sum.ts";
 import { assign } from "../../../scenario/layers.ts";
 import { type FieldPath, type Written, type WrittenMapping, writtenAt } from "../../../scenario/written.ts";
-import { withValue } from "./edits.ts";
+import { scalarAt, withValue } from "./edits.ts";
 
 /** The paths of all numbers of nodes in a scenario: that of the cluster, or those of its groups. */
 export function nodeCounts(tree: WrittenMapping): FieldPath[] {
@@ -14,8 +14,8 @@ export function nodeCounts(tree: WrittenMapping): FieldPath[] {
 }
 
 export function countAt(tree: WrittenMapping, path: FieldPath): number | null {
-  const node = writtenAt(tree, path);
-  return node?.kind === "scalar" && typeof node.value === "number" ? node.value : null;
+  const value = scalarAt(tree, path);
+  return typeof value === "number" ? value : null;
 }
 
 /**
@@ -79,14 +79,7 @@ function renumbered(node: Written, total: number, key: string): Written {
     );
     return { ...node, entries: new Map(entries) };
   }
-  if (node.kind === "list")
-    return {
-      ...node,
-      items: distinct(
-        node.items.map((item) => renumbered(item, total, key)),
-        new Set(),
-      ),
-    };
+  if (node.kind === "list") return { ...node, items: distinct(node.items.map((item) => renumbered(item, total, key))) };
   const { value } = node;
   return typeof value === "number" && idKeys.has(key) && value > total
     ? { ...node, value: ((value - 1) % total) + 1 }
@@ -101,7 +94,7 @@ function isCount({ entries }: WrittenMapping, key: string): boolean {
 }
 
 /** Each id once, also where the sides of a partition are lists of their own. */
-function distinct(items: readonly Written[], seen: Set<unknown>): Written[] {
+function distinct(items: readonly Written[], seen = new Set<unknown>()): Written[] {
   return items.flatMap((item): Written[] => {
     if (item.kind === "list") return [{ ...item, items: distinct(item.items, seen) }];
     if (item.kind === "mapping") return [item];

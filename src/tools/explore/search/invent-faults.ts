@@ -18,11 +18,7 @@ interface Occasion {
  * write or to another fault, on the same node. Half of the runs use only two kinds, so that a kind also meets itself
  * (swarm testing, Groce et al. 2012).
  */
-export function inventFaults(
-  scenario: Scenario,
-  plan: FaultPlan,
-  random: Random,
-): { readonly kinds: InventedKind[]; readonly faults: object[] } {
+export function inventFaults(scenario: Scenario, plan: FaultPlan, random: Random) {
   const inventor = new Inventor(scenario, plan, random);
   const kinds = inventor.kinds();
   return { kinds, faults: inventor.faults(kinds) };

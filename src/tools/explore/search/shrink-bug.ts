@@ -78,11 +78,8 @@ class BugShrinker {
     // The search's limit fits the code with the bug, and a fix may well send more.
     if (!saysAbandoned(text) && this.#options.space.asWritten.scenario.maxEvents === undefined)
       this.#tree = without(this.#tree, ["maxEvents"]);
-    const needed = needsFaults
-      ? this.#paths("faults")
-          .map((path) => path.join("."))
-          .reverse()
-      : [];
+    const faults = this.#paths("faults").reverse();
+    const needed = needsFaults ? faults.map((path) => path.join(".")) : [];
     const shrunk = { tree: this.#tree, runs: this.#known.size, needed, isMinimal: !this.#isUsedUp };
     const failure = {
       name,
@@ -200,11 +197,8 @@ class BugShrinker {
     if (scenario === null) return null;
     this.#isUsedUp = this.#known.size >= maxRuns;
     if (this.#isUsedUp) return null;
-    const {
-      failures,
-      metrics,
-      comparesStates = false,
-    } = assertDefined((await tryAll([{ scenario, seed: this.#run.seed }]))[0]);
+    const [trial] = await tryAll([{ scenario, seed: this.#run.seed }]);
+    const { failures, metrics, comparesStates = false } = assertDefined(trial);
     this.#comparesStates ||= comparesStates;
     this.#losesKeys ||= Boolean(metrics?.["readable.lost"]);
     this.#hasDeliveries ||= (metrics?.["dissemination.delivered"] ?? 0) > 0;

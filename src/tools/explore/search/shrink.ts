@@ -153,9 +153,8 @@ const kept = new Set([
 
 /** The parts directly under `path`, or with `all` those at any depth, that may be left out. */
 function removable(tree: WrittenMapping, path: FieldPath, all: boolean): FieldPath[] {
-  const node = path.length === 0 ? tree : writtenAt(tree, path);
   const isPart = (key: string | number) => !kept.has(String(key));
-  return stepsIn(node).flatMap((step): FieldPath[] => {
+  return stepsIn(writtenAt(tree, path)).flatMap((step): FieldPath[] => {
     const part = [...path, step];
     // An expectation is left out as a whole.
     if (path.length === 0 && step === "expect")
@@ -166,7 +165,7 @@ function removable(tree: WrittenMapping, path: FieldPath, all: boolean): FieldPa
 
 /** Where times stand, the length of the run first. */
 function durations(tree: WrittenMapping, path: FieldPath = []): FieldPath[] {
-  const node = path.length === 0 ? tree : writtenAt(tree, path);
+  const node = writtenAt(tree, path);
   if (node?.kind === "scalar") return timeAt(node, []) === null ? [] : [path];
   return stepsIn(node)
     .filter((step) => step !== "expect")

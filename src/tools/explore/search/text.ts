@@ -1,12 +1,13 @@
+import { formatCount, formatDuration } from "../../../kernel/units.ts";
 import { countOf, formatMetric } from "../../../report/format.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
 import { aligned } from "../../../report/text-layout.ts";
 import { type WrittenMapping, writtenAt } from "../../../scenario/written.ts";
 import { inFlowStyle, itemsAt } from "./edits.ts";
+import { formatIdle } from "./fault-plan.ts";
 import { type ExplorationResult, type ExploredRun, isAsWritten, notable, worstOf } from "./found.ts";
 import type { Goal } from "./goal.ts";
 import type { Shrunk } from "./shrink.ts";
-import { triedFaultRows } from "./tried-faults.ts";
 
 /** The shrunk scenario, and where it was written. */
 export interface Handover {
@@ -43,19 +44,48 @@ function isBugHunt({ goal, faults }: ExplorationResult): boolean {
   return goal.kind === "violation" && faults.invented !== null;
 }
 
+/** The summary's rows on which faults were tried, and on what was judged under them. */
+function triedFaultRows({ faults, goal, worst }: ExplorationResult): [string, string][] {
+  const counts = Object.entries(faults.tried).sort(([, a], [, b]) => b - a);
+  const list = counts.map(([kind, count]) => `${kind} ${formatCount(count)}`).join(", ");
+  const { invented, checked, skipped, slowRuns, unprovenRuns } = faults;
+  const recovery = formatDuration(faults.recovery);
+  const rows: [string, string][] = [];
+  if (invented === null) {
+    rows.push([
+      "tried",
+      list ? `only the scenario's faults (${list}); --faults invents more` : "no faults; --faults invents them",
+    ]);
+  } else if (list === "") {
+    rows.push(["tried", "no faults"]);
+  } else {
+    rows.push(["tried", list], ["", `until ${formatDuration(invented.calm)}, then ${recovery} to recover`]);
+    if (invented.idle.length > 0) rows.push(["", formatIdle(invented.idle)]);
+    if (goal.kind === "violation" && worst === null) {
+      const words = checked.join(", ") || "only that nothing throws; add `expect: { invariants: converge }`";
+      rows.push(["checked", words]);
+      if (skipped.length > 0) rows.push(["", `not under invented faults: ${skipped.join(", ")}`]);
+    }
+  }
+  if (slowRuns > 0)
+    rows.push([
+      "slow",
+      `${countOf(slowRuns, "run")} needed more than ${recovery} to recover; \`explore.recovery\` sets a limit`,
+    ]);
+  if (unprovenRuns > 0) rows.push(["unjudged", `in ${countOf(unprovenRuns, "run")}, ${faults.whyUnproven}`]);
+  return rows;
+}
+
 function findingRows(
   result: ExplorationResult,
   usual: ExploredRun | null,
   handover: Handover | null,
 ): [string, string][] {
   const { goal, runs, worst } = result;
-  if (worst === null)
-    return [
-      [
-        "found",
-        isBugHunt(result) ? "no failure" : goal.kind === "violation" ? "every expectation met" : "no run is worse",
-      ],
-    ];
+  if (worst === null) {
+    const nothing = goal.kind === "violation" ? "every expectation met" : "no run is worse";
+    return [["found", isBugHunt(result) ? "no failure" : nothing]];
+  }
   const times = goal.kind === "metric" ? timesAsBad(usual, worst) : "";
   const rows: [string, string][] = [
     ["found", `${formatGoalValue(goal, worst)}${times}, in run ${runs.indexOf(worst) + 1}`],
