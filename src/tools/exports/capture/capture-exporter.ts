@@ -9,14 +9,12 @@ import { MessageNotes, type Travelling } from "./message-notes.ts";
 
 type MessageContent = Extract<PacketContent, { readonly type: "message" }>;
 
-/** By side. */
-type BothEnds = readonly [MessageNotes, MessageNotes];
-
 interface FollowedStream {
   readonly id: number;
   /** One of its directions. */
   readonly link: PacketLink;
-  readonly messages: BothEnds;
+  /** By side. */
+  readonly messages: readonly [MessageNotes, MessageNotes];
 }
 
 interface Followed {

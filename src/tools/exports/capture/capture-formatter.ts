@@ -1,17 +1,14 @@
 import { assertDefined, notNull } from "../../../kernel/assert.ts";
 import { sumBy } from "../../../kernel/sum.ts";
 import type { Time } from "../../../kernel/time.ts";
-import type { PacketLink } from "../../../network/observer.ts";
+import type { Side } from "../../../network/tcp/stream.ts";
 import type { Formatter, FormatterOptions } from "../formats/export.ts";
 import type { NoteReader } from "../formats/notes.ts";
 import { captureNote, purposes } from "./capture-notes.ts";
-import { NotedMessages } from "./message-notes.ts";
-import { MessageRoom } from "./message-room.ts";
+import { MessageRoom, NotedMessages } from "./message-notes.ts";
 import { type PacketBlock, PacketBuffer } from "./packet-buffer.ts";
 import { fileHead } from "./pcapng.ts";
 import { type CarriedMessage, SimulatedConnection } from "./simulated-connection.ts";
-
-type Side = PacketLink["side"];
 
 interface Captured {
   readonly connection: SimulatedConnection;
@@ -43,10 +40,7 @@ export function captureFormatter({ from, isCompressed, write }: FormatterOptions
       { id: client, port: clientPorts.first + (id % clientPorts.count) },
       { id: server, port: serverPort },
     ] as const;
-    captured.set(id, {
-      connection: new SimulatedConnection(addresses, { isCompressed, buffer }),
-      opening: [],
-    });
+    captured.set(id, { connection: new SimulatedConnection(addresses, isCompressed, buffer), opening: [] });
   };
 
   /** What the next packet carries. */

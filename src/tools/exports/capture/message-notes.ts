@@ -6,7 +6,6 @@ import { fieldLength } from "../../../gossip/wire/varint.ts";
 import type { Codec } from "../../../gossip/wire/wire.ts";
 import type { NoteReader, Notes } from "../formats/notes.ts";
 import { messageHead } from "./http2.ts";
-import type { MessageRoom } from "./message-room.ts";
 
 /*
  * Notes of the messages that leave one end of a stream. Where each carries the high-water stamps of all nodes, they are
@@ -92,6 +91,17 @@ export class MessageNotes {
 
 function isResponse(message: Request | Response): message is Response {
   return message.kind.startsWith("response");
+}
+
+/** Memory for a message at a time. */
+export class MessageRoom {
+  #memory = Buffer.allocUnsafeSlow(64 * 1024);
+
+  /** The memory that was taken before may be the same. */
+  take(length: number): Buffer {
+    if (length > this.#memory.length) this.#memory = Buffer.allocUnsafeSlow(2 * length);
+    return this.#memory.subarray(0, length);
+  }
 }
 
 /** Reads what `MessageNotes` has noted of one end of a stream. */

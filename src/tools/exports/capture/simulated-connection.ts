@@ -1,5 +1,5 @@
 import type { Time } from "../../../kernel/time.ts";
-import type { PacketLink } from "../../../network/observer.ts";
+import type { Side } from "../../../network/tcp/stream.ts";
 import { compressFrames } from "../../../node/grpc/snappy-frames.ts";
 import type { purposes } from "./capture-notes.ts";
 import { CapturedDirection, maxPayload, payloadOf } from "./direction.ts";
@@ -16,8 +16,6 @@ import {
 import type { PacketBlock, PacketBuffer } from "./packet-buffer.ts";
 import { type Address, flag, tcpPacket } from "./tcp-packet.ts";
 
-type Side = PacketLink["side"];
-
 /** `stream`: its number. `opening`: bytes that open it. `whole`: see `dataFrames`; not compressed. */
 export interface CarriedMessage {
   readonly stream: number;
@@ -28,12 +26,6 @@ export interface CarriedMessage {
 /** What packets are for. */
 type Content = CarriedMessage | Exclude<(typeof purposes)[number], "message">;
 
-interface ConnectionOptions {
-  /** Whether messages travel compressed. */
-  readonly isCompressed: boolean;
-  readonly buffer: PacketBuffer;
-}
-
 const nothing = Buffer.alloc(0);
 
 /** Makes the packets of a connection from their simulated sizes and purposes. */
@@ -43,6 +35,7 @@ export class SimulatedConnection {
   readonly #directions: readonly [CapturedDirection, CapturedDirection];
   /** The name of the server. */
   readonly #target: string;
+  /** Whether messages travel compressed. */
   readonly #isCompressed: boolean;
   readonly #buffer: PacketBuffer;
   /** Ids of HTTP/2's streams that carry gossip. */
@@ -51,7 +44,7 @@ export class SimulatedConnection {
   /** The stream of the last ping. */
   #ping = 1;
 
-  constructor(addresses: readonly [client: Address, server: Address], { isCompressed, buffer }: ConnectionOptions) {
+  constructor(addresses: readonly [client: Address, server: Address], isCompressed: boolean, buffer: PacketBuffer) {
     const [client, server] = addresses;
     this.#addresses = addresses;
     this.#target = nameOf(server);

@@ -1,7 +1,6 @@
 import { ParquetFile } from "../../../report/tables/parquet.ts";
 import type { Column } from "../../../report/tables/table.ts";
-import { eventFields, eventFieldTypes } from "./event-fields.ts";
-import { eventFormatter } from "./event-notes.ts";
+import { eventFields, eventFieldTypes, eventFormatter } from "./event-notes.ts";
 import type { Formatter, FormatterOptions } from "./export.ts";
 
 /** Lines are written together once they have so many characters. */

@@ -3,7 +3,6 @@ import type { Time } from "../../../kernel/time.ts";
 import { faultWords } from "../../../measure/faults/fault-words.ts";
 import type { Probe } from "../../../simulation/trace.ts";
 import type { TracedInfo, TracedMessage } from "../../../simulation/traced.ts";
-import { eventFields, eventFieldTypes } from "./event-fields.ts";
 import type { EventLine } from "./event-schema.ts";
 import type { Exporter, ExportOptions, Formatter } from "./export.ts";
 import type { NoteReader, Notes } from "./notes.ts";
@@ -15,6 +14,37 @@ import type { NoteReader, Notes } from "./notes.ts";
  *     text    0 | its number | length in bytes | UTF-16
  *     event   number of fields | time (2 words) | for each field: its place in `eventFields` | its value, or the number of its text
  */
+
+type KeysOf<Line> = Line extends unknown ? keyof Line : never;
+
+type EventField = KeysOf<EventLine>;
+
+/** Every field that an event may have. */
+export const eventFieldTypes: Readonly<Record<EventField, "text" | "int32" | "boolean">> = {
+  event: "text",
+  node: "int32",
+  from: "int32",
+  to: "int32",
+  key: "text",
+  origin: "int32",
+  hops: "int32",
+  kind: "text",
+  bytes: "int32",
+  infos: "int32",
+  infoBytes: "int32",
+  stamps: "int32",
+  stampBytes: "int32",
+  type: "text",
+  address: "text",
+  cause: "text",
+  peerId: "int32",
+  alternateId: "int32",
+  reason: "text",
+  what: "text",
+  active: "boolean",
+};
+
+export const eventFields = Object.keys(eventFieldTypes) as readonly EventField[];
 
 /** When more texts have a number, counting begins again before the next event: memory does not grow with the run. */
 const maxTexts = 65_536;

@@ -4,14 +4,10 @@ import type { Driver } from "../../../simulation/driver.ts";
 import type { Probe } from "../../../simulation/trace.ts";
 import type { NoteReader, Notes } from "./notes.ts";
 
-/** What part of a run an export covers. */
-export interface ExportScope {
+export interface ExportOptions {
   /** Events from `from` on and before `to`; the overlay is that at `to`. */
   readonly from: Time;
   readonly to: Time;
-}
-
-export interface ExportOptions extends ExportScope {
   readonly scenario: Scenario;
   readonly driver: Pick<Driver, "hasOverlay" | "metrics">;
   readonly notes: Notes;
@@ -29,7 +25,7 @@ export interface Exporter extends Probe {
   finish(): void;
 }
 
-export interface FormatterOptions extends Pick<ExportScope, "from"> {
+export interface FormatterOptions extends Pick<ExportOptions, "from"> {
   /** Whether messages travel compressed. */
   readonly isCompressed: boolean;
   /** Appends to the file, before it returns: the memory of `content` may be used again. */

@@ -3,7 +3,6 @@ import { openConnections } from "../../../measure/members/open-connections.ts";
 import { followLiveness } from "../../../measure/world/liveness.ts";
 import { hasMemberLists } from "../../../scenario/cockroach/library-nodes.ts";
 import { Membership } from "../../../simulation/membership.ts";
-import type { Probe } from "../../../simulation/trace.ts";
 import type { ContentOptions, Exporter } from "./export.ts";
 
 /** Virtual time 0, in seconds since 1970: the moment from which the protocol's own time stamps count. */
@@ -16,6 +15,20 @@ interface Family {
   /** The label by which its values are told apart; null for a single value. */
   readonly label: string | null;
   readonly read: () => Iterable<readonly [string, number]>;
+  /** Lines by label value: OpenMetrics wants each series in one piece. */
+  readonly series: Map<string, string[]>;
+}
+
+function gauge(name: string, help: string, read: () => number): Family {
+  return { name, type: "gauge", help, label: null, read: () => [["", read()]], series: new Map() };
+}
+
+function counter(name: string, help: string, read: () => number): Family {
+  return { ...gauge(name, help, read), type: "counter" };
+}
+
+function counterBy(label: string, name: string, help: string, counts: ReadonlyMap<string, number>): Family {
+  return { name, type: "counter", help, label, read: () => counts, series: new Map() };
 }
 
 /**
@@ -37,68 +50,23 @@ export function openMetricsExporter({ scenario, driver, from, to, write }: Conte
   let faults = 0;
   const add = (counts: Map<string, number>, name: string, count: number) =>
     counts.set(name, (counts.get(name) ?? 0) + count);
-  const one = (read: () => number) => () => [["", read()] as const];
 
-  const all: Family[] = [
-    { name: "nodes_up", type: "gauge", help: "Nodes that are up.", label: null, read: one(() => membership.live) },
-    {
-      name: "connections",
-      type: "gauge",
-      help: "Gossip connections between nodes.",
-      label: null,
-      read: one(() => connections.all().length),
-    },
-    {
-      name: "membership_known_ratio",
-      type: "gauge",
-      help: "Share of all pairs of live nodes of which the first knows the second.",
-      label: null,
-      read: one(() => membership.share),
-    },
-    { name: "faults_active", type: "gauge", help: "Faults that are active.", label: null, read: one(() => faults) },
-    { name: "messages", type: "counter", help: "Gossip messages sent.", label: "kind", read: () => messages },
-    {
-      name: "message_bytes",
-      type: "counter",
-      help: "Bytes of gossip messages, by what they are for.",
-      label: "component",
-      read: () => bytes,
-    },
-    {
-      name: "wire_bytes",
-      type: "counter",
-      help: "Bytes on the wire, by what they are for.",
-      label: "component",
-      read: () => wire,
-    },
-    {
-      name: "infos_received",
-      type: "counter",
-      help: "Infos that nodes received.",
-      label: null,
-      read: one(() => infos.received),
-    },
-    {
-      name: "infos_fresh",
-      type: "counter",
-      help: "Infos received that were fresh.",
-      label: null,
-      read: one(() => infos.fresh),
-    },
-    {
-      name: "view_changes",
-      type: "counter",
-      help: "Changes of a node's view of a peer.",
-      label: "state",
-      read: () => views,
-    },
-    {
-      name: "protocol_events",
-      type: "counter",
-      help: "The protocol's own counters.",
-      label: "name",
-      read: () => counters,
-    },
+  const all = [
+    gauge("nodes_up", "Nodes that are up.", () => membership.live),
+    gauge("connections", "Gossip connections between nodes.", () => connections.all().length),
+    gauge(
+      "membership_known_ratio",
+      "Share of all pairs of live nodes of which the first knows the second.",
+      () => membership.share,
+    ),
+    gauge("faults_active", "Faults that are active.", () => faults),
+    counterBy("kind", "messages", "Gossip messages sent.", messages),
+    counterBy("component", "message_bytes", "Bytes of gossip messages, by what they are for.", bytes),
+    counterBy("component", "wire_bytes", "Bytes on the wire, by what they are for.", wire),
+    counter("infos_received", "Infos that nodes received.", () => infos.received),
+    counter("infos_fresh", "Infos received that were fresh.", () => infos.fresh),
+    counterBy("state", "view_changes", "Changes of a node's view of a peer.", views),
+    counterBy("name", "protocol_events", "The protocol's own counters.", counters),
   ];
   const lacked = [
     ...(hasOverlay ? [] : ["connections"]),
@@ -107,19 +75,14 @@ export function openMetricsExporter({ scenario, driver, from, to, write }: Conte
     ...(counters.size > 0 ? [] : ["protocol_events"]),
   ];
   const families = all.filter(({ name }) => !lacked.includes(name));
-  /** Lines by family and label value: OpenMetrics wants each series in one piece. */
-  const series = families.map(() => new Map<string, string[]>());
   let next: Time = Math.ceil(from / second) * second;
 
   const sample = () => {
-    for (const [index, { name, type, label, read }] of families.entries()) {
+    for (const { name, type, label, read, series } of families) {
       for (const [value, count] of read()) {
         const labels = label === null ? "" : `{${label}="${value}"}`;
-        const lines = series[index]?.get(value) ?? [];
-        lines.push(
-          `gossipsim_${name}${type === "counter" ? "_total" : ""}${labels} ${count} ${start + next / second}\n`,
-        );
-        series[index]?.set(value, lines);
+        const line = `gossipsim_${name}${type === "counter" ? "_total" : ""}${labels} ${count} ${start + next / second}\n`;
+        series.getOrInsert(value, []).push(line);
       }
     }
   };
@@ -142,7 +105,7 @@ export function openMetricsExporter({ scenario, driver, from, to, write }: Conte
       membership.forget(node);
     },
   );
-  const probe: Probe = {
+  return {
     ...liveness,
     nodeUp(time, node, ...rest) {
       liveness.nodeUp(time, node);
@@ -200,13 +163,10 @@ export function openMetricsExporter({ scenario, driver, from, to, write }: Conte
       faults += active ? 1 : -1;
     },
     ended: (time) => catchUp(time + 1),
-  };
-  return {
-    ...probe,
     finish() {
-      for (const [index, { name, type, help }] of families.entries()) {
+      for (const { name, type, help, series } of families) {
         write(`# HELP gossipsim_${name} ${help}\n# TYPE gossipsim_${name} ${type}\n`);
-        for (const lines of series[index]?.values() ?? []) write(lines.join(""));
+        for (const lines of series.values()) write(lines.join(""));
       }
       write("# EOF\n");
     },

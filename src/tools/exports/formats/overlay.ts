@@ -1,7 +1,6 @@
 import type { Time } from "../../../kernel/time.ts";
 import { openConnections } from "../../../measure/members/open-connections.ts";
 import { followLiveness } from "../../../measure/world/liveness.ts";
-import type { Probe } from "../../../simulation/trace.ts";
 import type { ContentOptions, Exporter } from "./export.ts";
 
 /** The connections at one moment. */
@@ -28,7 +27,11 @@ export function overlayExporter(format: "graphml" | "dot", { scenario, to, write
     before((_, node: number, isLive: boolean) => (isLive ? up.add(node) : up.delete(node))),
     before(connections.nodeDown),
   );
-  const probe: Probe = {
+  const describe = (node: number) => {
+    const place = scenario.cluster.nodes[node - 1];
+    return { site: scenario.network.sites[place?.site ?? 0] ?? "", group: place?.group ?? "" };
+  };
+  return {
     ...liveness,
     borrowsMessages: true,
     nodeUp: before((...event: Parameters<typeof connections.nodeUp>) => {
@@ -37,13 +40,6 @@ export function overlayExporter(format: "graphml" | "dot", { scenario, to, write
     }),
     messageReceived: before(connections.messageReceived),
     connection: before(connections.connection),
-  };
-  const describe = (node: number) => {
-    const place = scenario.cluster.nodes[node - 1];
-    return { site: scenario.network.sites[place?.site ?? 0] ?? "", group: place?.group ?? "" };
-  };
-  return {
-    ...probe,
     finish() {
       const overlay = { nodes: [...up].sort((a, b) => a - b), edges: connections.all() };
       write(format === "graphml" ? graphml(overlay, describe) : dot(overlay, describe));

@@ -2,7 +2,6 @@ import protobuf from "protobufjs/minimal.js";
 import type { Time } from "../../../kernel/time.ts";
 import { faultWords } from "../../../measure/faults/fault-words.ts";
 import type { FaultEffect } from "../../../simulation/faults/fault-effect.ts";
-import type { Probe } from "../../../simulation/trace.ts";
 import type { TracedMessage } from "../../../simulation/traced.ts";
 import type { ContentOptions, Exporter } from "./export.ts";
 
@@ -36,12 +35,10 @@ export function perfettoExporter({ scenario, from, to, write }: ContentOptions):
     write(trace.finish());
     trace = Writer.create();
   };
+  const describeTrack = (id: number, more: Encode) =>
+    packet((fields) => message(fields, 60, (descriptor) => more(descriptor.uint32(tag(1, 0)).uint64(id))));
   const track = (id: number, name: string) =>
-    packet((fields) =>
-      message(fields, 60, (descriptor) =>
-        descriptor.uint32(tag(1, 0)).uint64(id).uint32(tag(2, 2)).string(name).uint32(tag(12, 0)).int32(id),
-      ),
-    );
+    describeTrack(id, (descriptor) => descriptor.uint32(tag(2, 2)).string(name).uint32(tag(12, 0)).int32(id));
   const event = (time: Time, track: number, kind: keyof typeof type, name = "", more: Encode = () => {}) => {
     if (time < from || time >= to) return;
     packet((fields) => {
@@ -55,9 +52,7 @@ export function perfettoExporter({ scenario, from, to, write }: ContentOptions):
   };
 
   // The root track, whose children are in the order of their ranks.
-  packet((fields) =>
-    message(fields, 60, (descriptor) => descriptor.uint32(tag(1, 0)).uint64(0).uint32(tag(11, 0)).int32(3)),
-  );
+  describeTrack(0, (descriptor) => descriptor.uint32(tag(11, 0)).int32(3));
   for (const [index, { site }] of cluster.nodes.entries())
     track(index + 1, `node ${index + 1} (${network.sites[site]})`);
   track(faultTrack, "faults");
@@ -66,11 +61,9 @@ export function perfettoExporter({ scenario, from, to, write }: ContentOptions):
   const underWay = new Map<TracedMessage, { readonly flow: number; readonly sender: number; begun: Time }>();
   let flows = 0;
   const lanes = new Lanes(faultTrack + 1, (id, node) =>
-    packet((fields) =>
-      message(fields, 60, (descriptor) =>
-        // uuid, name, parent_uuid
-        descriptor.uint32(tag(1, 0)).uint64(id).uint32(tag(2, 2)).string("in parallel").uint32(tag(5, 0)).uint64(node),
-      ),
+    // name, parent_uuid
+    describeTrack(id, (descriptor) =>
+      descriptor.uint32(tag(2, 2)).string("in parallel").uint32(tag(5, 0)).uint64(node),
     ),
   );
   const slice = (node: number, message: TracedMessage, since: Time, until: Time, flow: Encode) => {
@@ -86,7 +79,7 @@ export function perfettoExporter({ scenario, from, to, write }: ContentOptions):
   };
   const active = new Map<FaultEffect, string>();
 
-  const probe: Probe = {
+  return {
     messageSent(time, node, message) {
       underWay.set(message, { flow: ++flows, sender: node, begun: time });
     },
@@ -118,8 +111,8 @@ export function perfettoExporter({ scenario, from, to, write }: ContentOptions):
         active.delete(effect);
       }
     },
+    finish: () => write(trace.finish()),
   };
-  return { ...probe, finish: () => write(trace.finish()) };
 }
 
 /**
