@@ -2,9 +2,8 @@ import { sumBy } from "../../kernel/sum.ts";
 import { exactDuration } from "../../kernel/units.ts";
 import { countOf } from "../../report/format.ts";
 import { visibleText } from "../../report/safe-text.ts";
-import type { ConfigurationPlace, DeployedGroup, ReadConfiguration } from "./memberlist/configuration.ts";
-
-const at = ({ name, file, line }: ConfigurationPlace) => `${name}, ${file}:${line}`;
+import type { DeployedGroup, ReadConfiguration } from "./memberlist/configuration.ts";
+import { formatPlace } from "./memberlist/entry.ts";
 
 /** What `import` took from a configuration, what it left out, and what it assumed. */
 export function configurationSummary(read: ReadConfiguration): string {
@@ -12,7 +11,7 @@ export function configurationSummary(read: ReadConfiguration): string {
   const total = sumBy(deployment.groups, ({ nodes }) => nodes);
   return textOf([
     `settings of ${program}, over the preset ${preset}:`,
-    ...settings.map(({ option, value, from }) => `  ${option}: ${value}  (${at(from)})`),
+    ...settings.map(({ option, value, from }) => `  ${option}: ${value}  (${formatPlace(from)})`),
     ...defaults.map(({ option, value, reason }) => `  ${option}: ${value}  (${reason})`),
     ...(unused.length + unrelated === 0 ? [] : ["not used:"]),
     ...unusedLines(unused).map((line) => `  ${line}`),
@@ -31,7 +30,7 @@ export function unusedLines(unused: ReadConfiguration["unused"]): string[] {
   const byReason = new Map<string, Map<string, string>>();
   for (const setting of unused) {
     const byName = byReason.getOrInsert(setting.reason, new Map());
-    byName.set(setting.name, at(setting) + (byName.has(setting.name) ? " and in earlier files" : ""));
+    byName.set(setting.name, formatPlace(setting) + (byName.has(setting.name) ? " and in earlier files" : ""));
   }
   return [...byReason].flatMap(([reason, byName]) => {
     const places = [...byName.values()];

@@ -105,12 +105,10 @@ function seedIds(groups: Deployment["groups"]): number[] {
   });
 }
 
-function groupLines(deployment: Deployment): string[] {
+function groupLines({ groups }: Deployment): string[] {
   return [
     "  groups:   # grow all with --set cluster.nodes=N, or resize one with --set cluster.groups.0.nodes=N",
-    ...deployment.groups.map(
-      ({ name, nodes, zone }) => `    - { name: ${name}, nodes: ${nodes}, site: ${zone ?? "spread"} }`,
-    ),
+    ...groups.map(({ name, nodes, zone }) => `    - { name: ${name}, nodes: ${nodes}, site: ${zone ?? "spread"} }`),
   ];
 }
 
@@ -159,8 +157,7 @@ function rollingRestart({ groups, seeds, joinsByDns }: Deployment): string {
   return `stop: ${nodes > 2 ? `2-${nodes}` : 2}, ${pace}   # not node 1: with all seeds down, the cluster would split`;
 }
 
-function occupiedZones(deployment: Deployment): string[] {
-  const { groups, zones } = deployment;
+function occupiedZones({ groups, zones }: Deployment): string[] {
   const spread = sumBy(groups, ({ zone, nodes }) => (zone === null ? nodes : 0));
   return groups.flatMap(({ zone }) => zone ?? zones.slice(0, spread));
 }

@@ -16,11 +16,10 @@ import { gossipIn } from "./capture/gossip-in.ts";
 import { clusterJson } from "./cluster-report/json.ts";
 import { clusterInFull, clusterSummary } from "./cluster-report/terminal.ts";
 import { ObservationError, type ObservedCluster } from "./cockroach/cluster.ts";
-import { ClusterObserver } from "./cockroach/observer.ts";
+import { ClusterObserver, heardInfo } from "./cockroach/observer.ts";
 import type { MeasuredSites } from "./cockroach/places.ts";
 import { scenarioText } from "./cockroach/scenario.ts";
 import { observeText } from "./cockroach/sources.ts";
-import { heardInfo } from "./heard-info.ts";
 import {
   cockroachInputs,
   findConfiguration,
@@ -125,11 +124,7 @@ function asUserError<T>(file: string | null, action: () => T): T {
 }
 
 /** The scenario refers to the table by its path relative to the scenario's folder. */
-function measuredSites(
-  file: string,
-  scenario: string,
-  io: Io,
-): MeasuredSites & { readonly reading: readonly string[] } {
+function measuredSites(file: string, scenario: string, io: Io): MeasuredSites & { readonly reading: string[] } {
   let text: string;
   try {
     text = fileReader(io)(file);

@@ -68,11 +68,8 @@ export function importConfiguration(texts: readonly ConfigurationText[], request
     io.out(what === "json" ? `${JSON.stringify(read, null, 2)}\n` : configurationSummary(read));
     return exitCode.ok;
   }
-  writeReportFile(
-    outputPath(request, io),
-    out,
-    deploymentScenario(read, scenarioName(out), files.map((file) => basename(file)).join(", ")),
-  );
+  const source = files.map((file) => basename(file)).join(", ");
+  writeReportFile(outputPath(request, io), out, deploymentScenario(read, scenarioName(out), source));
   io.out(configurationSummary(read));
   io.out(`\nwrote ${out}; run it with: ${shellCommand(["npx", "gossipsim", "run", out])}\n`);
   return exitCode.ok;
@@ -95,11 +92,9 @@ export async function refuseUnknownConfiguration(path: string, io: Io): Promise<
   const files = configurationFilesIn(path, io).filter((name) => /\.(?:ya?ml|hcl)$/i.test(name));
   const texts = await textsOf(files, io);
   if (texts.length === 0) return;
-  if (
-    texts.some(
-      ({ text }) => /cockroach|\bCrdbCluster\b/i.test(text) || (/^statefulset:/m.test(text) && /^conf:/m.test(text)),
-    )
-  )
+  const deploysCockroach = ({ text }: ConfigurationText) =>
+    /cockroach|\bCrdbCluster\b/i.test(text) || (/^statefulset:/m.test(text) && /^conf:/m.test(text));
+  if (texts.some(deploysCockroach))
     throw new UserError(
       `${path}: this deploys CockroachDB, whose gossip is imported from a running cluster: give ${cockroachInputs}. Without a cluster, start from \`gossipsim init\``,
     );

@@ -28,8 +28,9 @@ interface Flow {
 }
 
 interface Found {
-  readonly client: string;
-  readonly flows: ReadonlyMap<string, Flow>;
+  readonly clientAddress: string;
+  readonly client: Flow;
+  readonly server: Flow;
   readonly synTime: bigint | null;
   roundTrip: number | null;
   isOpen: boolean;
@@ -50,30 +51,28 @@ export function connectionsIn(segments: Iterable<Segment>): CapturedConnection[]
     }
     add(found, segment);
   }
-  return all.map(({ client, flows, roundTrip, isOpen }) => {
-    const [one, other] = [...flows].map(([from, flow]): [string, CapturedData] => [from, sentIn(flow)]);
-    const nothing: CapturedData = { isWhole: false, runs: [] };
-    const isFirst = one?.[0] === client;
-    const sent = [one?.[1] ?? nothing, other?.[1] ?? nothing] as const;
-    return { client: sent[isFirst ? 0 : 1], server: sent[isFirst ? 1 : 0], roundTrip, isOpen };
-  });
+  return all.map(({ client, server, roundTrip, isOpen }) => ({
+    client: sentIn(client),
+    server: sentIn(server),
+    roundTrip,
+    isOpen,
+  }));
 }
 
 function begin({ from, to, time }: Segment, isNew: boolean): Found {
   const portOf = (address: string) => Number(address.slice(address.lastIndexOf(":") + 1));
   // Ports of clients are high.
-  const client = isNew || portOf(from) > portOf(to) ? from : to;
-  const flows = new Map([from, to].map((sender): [string, Flow] => [sender, { segments: [], start: null }]));
-  return { client, flows, synTime: isNew ? time : null, roundTrip: null, isOpen: true };
+  const clientAddress = isNew || portOf(from) > portOf(to) ? from : to;
+  const flow = (): Flow => ({ segments: [], start: null });
+  return { clientAddress, client: flow(), server: flow(), synTime: isNew ? time : null, roundTrip: null, isOpen: true };
 }
 
 function add(found: Found, segment: Segment): void {
-  const flow = found.flows.get(segment.from);
-  if (flow === undefined) return;
+  const flow = segment.from === found.clientAddress ? found.client : found.server;
   if (segment.isSyn) flow.start = (segment.sequence + 1) >>> 0;
   if (segment.payload.length > 0) flow.segments.push(segment);
   if (segment.isLast) found.isOpen = false;
-  if (found.synTime !== null && found.roundTrip === null && !segment.isSyn && segment.from === found.client) {
+  if (found.synTime !== null && found.roundTrip === null && !segment.isSyn && flow === found.client) {
     found.roundTrip = Number(segment.time - found.synTime);
   }
 }

@@ -25,14 +25,10 @@ export interface CapturedGossip {
  * capture, and packets may be missing from it. What is encrypted cannot be read.
  */
 export function gossipIn(capture: Buffer): CapturedGossip[] {
-  return connectionsIn(segmentsIn(capture)).flatMap((connection) => readGossip(connection) ?? []);
-}
-
-function* segmentsIn(capture: Buffer) {
-  for (const packet of packetsIn(capture)) {
-    const segment = segmentIn(packet);
-    if (segment !== null) yield segment;
-  }
+  const segments = packetsIn(capture)
+    .map(segmentIn)
+    .filter((segment) => segment !== null);
+  return connectionsIn(segments).flatMap((connection) => readGossip(connection) ?? []);
 }
 
 const codec = new Codec("v2");

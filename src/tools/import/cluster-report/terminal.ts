@@ -1,10 +1,11 @@
+import { mean, meanBy } from "../../../kernel/sum.ts";
+import type { Duration } from "../../../kernel/time.ts";
 import { formatBytes, formatDuration } from "../../../kernel/units.ts";
 import { countOf } from "../../../report/format.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
 import { columns, width, wrap } from "../../../report/text-layout.ts";
-import type { ObservedCluster, ObservedNode } from "../cockroach/cluster.ts";
+import { type ObservedCluster, type ObservedNode, publishingInterval, tidied } from "../cockroach/cluster.ts";
 import { formatValue } from "../cockroach/decoded-value.ts";
-import { keyKinds } from "../cockroach/key-kinds.ts";
 
 /** A real cluster in a few lines: its size, and what it publishes. Ends with a newline. */
 export function clusterSummary(cluster: ObservedCluster): string {
@@ -37,6 +38,41 @@ export function clusterInFull(cluster: ObservedCluster): string {
     ...(infos.length === 0 ? [] : ["", "values"]),
     ...infos.map((info) => `  ${visibleLine(info.key, 60).padEnd(longestKey)}  ${visibleLine(formatValue(info), 300)}`),
   ]);
+}
+
+/** All infos whose keys differ only in the number at their end. */
+interface KeyKind {
+  /** `store:*`, or the key itself. */
+  readonly pattern: string;
+  readonly count: number;
+  /** Mean bytes of a value, rounded. */
+  readonly size: number;
+  /** How often each is published, in the mean of those of which several versions were seen; null where none was. */
+  readonly interval: Duration | null;
+  /** The longest; infinity for no expiry, null if unknown. */
+  readonly ttl: Duration | null;
+  /** The most connections that one had crossed when it was first seen. */
+  readonly maxHops: number;
+}
+
+/** In the order of their patterns. */
+export function keyKinds(cluster: ObservedCluster): KeyKind[] {
+  const kinds = Map.groupBy(cluster.infos, ({ key }) => key.replace(/:\d+$/, ":*"));
+  return [...kinds].map(([pattern, members]) => {
+    const intervals = members.flatMap((info) => publishingInterval(info, cluster) ?? []);
+    return {
+      pattern,
+      count: members.length,
+      size: Math.round(meanBy(members, ({ size }) => size)),
+      interval: intervals.length === 0 ? null : tidied(mean(intervals)),
+      ttl: maxOf(members.flatMap(({ ttl }) => ttl ?? [])),
+      maxHops: maxOf(members.map(({ hops }) => hops)) ?? 0,
+    };
+  });
+}
+
+function maxOf(values: readonly number[]): number | null {
+  return values.reduce<number | null>((most, value) => (most === null || value > most ? value : most), null);
 }
 
 function kindLines(cluster: ObservedCluster): string[] {

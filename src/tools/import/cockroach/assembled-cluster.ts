@@ -4,12 +4,18 @@ import type { Duration } from "../../../kernel/time.ts";
 import { formatCount } from "../../../kernel/units.ts";
 import { maxNodes } from "../../../scenario/cluster/node-fields.ts";
 import { show } from "../../../scenario/written.ts";
-import type { ObservedCluster, ObservedConnection, ObservedInfo, ObservedNode, RoundTrip } from "./cluster.ts";
+import {
+  type ObservedCluster,
+  type ObservedConnection,
+  type ObservedInfo,
+  type ObservedNode,
+  type RoundTrip,
+  tidied,
+} from "./cluster.ts";
 import { type ConnectionReport, latestConnections, publishedReports } from "./connection-reports.ts";
 import { formatNodes, liveNodes, type NodeStates } from "./live-nodes.ts";
 import { isRedacted } from "./localities.ts";
-import { decodeLiveness, decodeRange, decodeStore, uuidOf } from "./stored-values.ts";
-import { tidied } from "./tidied.ts";
+import { decodeLiveness, decodeReplicas, decodeStore, uuidOf } from "./stored-values.ts";
 
 /** The data that a `ClusterObserver` has collected. */
 export interface Heard extends NodeStates {
@@ -30,44 +36,29 @@ export interface Heard extends NodeStates {
 /** Extracts nodes, stores, connections and ranges from the values of infos. */
 export function assembledCluster(heard: Heard): ObservedCluster {
   const { infos, skipped } = heard;
-  const decoded = <T>(isWanted: (key: string) => boolean, decode: (info: ObservedInfo) => T): T[] =>
+  const decoded = <T>(isWanted: (key: string) => boolean, decode: (value: Uint8Array, info: ObservedInfo) => T): T[] =>
     infos.flatMap((info) => {
       if (info.value.length === 0 || !isWanted(info.key)) return [];
       try {
-        return [decode(info)];
+        return [decode(info.value, info)];
       } catch {
         skipped.add(`the value of ${show(info.key)} cannot be decoded: only its size is used`);
         return [];
       }
     });
   const connections = latestConnections([...heard.reports, ...publishedReports(infos)]);
-  const stores = decoded(
-    (key) => storeIdOfKey(key) !== null,
-    ({ value }) => decodeStore(value),
-  );
-  const descriptors = decoded(
-    (key) => nodeIdOfKey(key) !== null,
-    ({ value }) => decodeNodeDescriptor(value),
-  );
+  const stores = decoded((key) => storeIdOfKey(key) !== null, decodeStore);
+  const descriptors = decoded((key) => nodeIdOfKey(key) !== null, decodeNodeDescriptor);
   const all = allNodes({ ...heard, descriptors, stores, connections });
   const expirations = new Map(heard.expirations);
-  for (const { nodeId, expiration } of decoded(
-    (key) => key.startsWith("liveness:"),
-    ({ value }) => decodeLiveness(value),
-  )) {
+  for (const { nodeId, expiration } of decoded((key) => key.startsWith("liveness:"), decodeLiveness)) {
     const seconds = Number(expiration / 1_000_000_000n);
     if (seconds > (expirations.get(nodeId) ?? 0)) expirations.set(nodeId, seconds);
   }
   const live = liveNodes(all.nodes, { absent: heard.absent, expirations });
   const ids = new Set(live.nodes.map(({ id }) => id));
-  const [clusterId = null] = decoded(
-    (key) => key === clusterIdKey,
-    ({ value }) => uuidOf(value),
-  );
-  const [rangeReplicas = []] = decoded(
-    (key) => key === "first-range",
-    ({ value }) => decodeRange(value).replicas.map(({ nodeId }) => nodeId),
-  );
+  const [clusterId = null] = decoded((key) => key === clusterIdKey, uuidOf);
+  const [rangeReplicas = []] = decoded((key) => key === "first-range", decodeReplicas);
   const leases = decoded((key) => key.startsWith("liveness:"), leaseOf);
   return {
     clusterId,
@@ -92,7 +83,7 @@ function redaction(nodes: readonly ObservedNode[]): string[] {
 }
 
 /** A record is published as soon as it is renewed. */
-function leaseOf({ value, originStamps }: ObservedInfo): Duration | null {
+function leaseOf(value: Uint8Array, { originStamps }: ObservedInfo): Duration | null {
   const { expiration } = decodeLiveness(value);
   const stamp = originStamps.at(-1);
   return stamp === undefined ? null : tidied(Number(expiration - stamp));

@@ -6,8 +6,7 @@ import { meanBy, sum, sumBy } from "../../../kernel/sum.ts";
 import type { Duration } from "../../../kernel/time.ts";
 import { exactDuration, exactSize } from "../../../kernel/units.ts";
 import { changesUntilPublished } from "../../../scenario/cockroach/store-changes.ts";
-import type { ObservedCluster, ObservedInfo } from "./cluster.ts";
-import { tidied } from "./tidied.ts";
+import { type ObservedCluster, type ObservedInfo, tidied } from "./cluster.ts";
 
 /** What nodes publish by themselves, as far as it differs from their release. */
 export interface ObservedBackground {

@@ -81,10 +81,7 @@ export interface RoundTrip {
  * missed: there the interval is the one that nodes usually have for such an info if it fits what was seen, and
  * otherwise the longest that does, which may be too long.
  */
-export function publishingInterval(
-  info: ObservedInfo,
-  cluster: Pick<ObservedCluster, "infos" | "isContinuous" | "leaseDuration">,
-): Duration | null {
+export function publishingInterval(info: ObservedInfo, cluster: ObservedCluster): Duration | null {
   const { originStamps } = info;
   const gaps = originStamps.slice(1).map((stamp, index) => Number(stamp - (originStamps[index] ?? stamp)));
   const total = sum(gaps);
@@ -120,15 +117,17 @@ const maxParts = 6;
  * Infos are published again after half of their time to live; those that live for ever, after half of that which they
  * are about.
  */
-function usualInterval(
-  { key, ttl }: ObservedInfo,
-  { infos, leaseDuration }: Pick<ObservedCluster, "infos" | "leaseDuration">,
-): Duration | null {
+function usualInterval({ key, ttl }: ObservedInfo, { infos, leaseDuration }: ObservedCluster): Duration | null {
   if (ttl !== null && Number.isFinite(ttl)) return ttl / 2;
   if (key.startsWith("liveness:")) return leaseDuration === null ? null : leaseDuration / 2;
   if (key !== "cluster-id" && key !== "first-range") return null;
   const sentinelTtl = infos.find((info) => info.key === "sentinel")?.ttl ?? null;
   return sentinelTtl !== null && Number.isFinite(sentinelTtl) ? sentinelTtl / 2 : null;
+}
+
+/** Rounds to three significant digits, since timers have round intervals and measurements do not. */
+export function tidied(duration: Duration): Duration {
+  return Math.round(Number(duration.toPrecision(3)));
 }
 
 /** An observation that cannot be read, or of which no scenario can be made. The message is one line. */

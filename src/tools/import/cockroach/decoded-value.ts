@@ -1,8 +1,7 @@
 import { type MessageName, plainMessage } from "../../../gossip/wire/proto.ts";
-import type { Duration } from "../../../kernel/time.ts";
 import { formatBytes, formatCount, formatDuration } from "../../../kernel/units.ts";
 import type { ObservedInfo } from "./cluster.ts";
-import { decodeLiveness, decodeRange, uuidOf } from "./stored-values.ts";
+import { decodeLiveness, decodeReplicas, uuidOf } from "./stored-values.ts";
 
 type Plain = Readonly<Record<string, unknown>>;
 
@@ -52,7 +51,7 @@ export function formatValue(info: ObservedInfo): string {
 }
 
 const phrases: Readonly<Record<string, (value: Plain, info: ObservedInfo) => string>> = {
-  "node:": (value) => formatNode(value),
+  "node:": formatNode,
   "store:": (value) => {
     const capacity = partOf(value, "capacity");
     const { node_id: node } = partOf(value, "node");
@@ -62,14 +61,12 @@ const phrases: Readonly<Record<string, (value: Plain, info: ObservedInfo) => str
   },
   "liveness:": (value, { value: bytes, originStamps }) => {
     const stamp = originStamps.at(-1);
-    const rest: Duration | null = stamp === undefined ? null : Number(decodeLiveness(bytes).expiration - stamp);
+    const rest = stamp === undefined ? [] : [`for ${formatDuration(Number(decodeLiveness(bytes).expiration - stamp))}`];
     const state = ["draining", "decommissioning"].filter((name) => value[name] === true);
-    return [`epoch ${value.epoch ?? 0}`, ...(rest === null ? [] : [`for ${formatDuration(rest)}`]), ...state].join(
-      ", ",
-    );
+    return [`epoch ${value.epoch ?? 0}`, ...rest, ...state].join(", ");
   },
   "first-range": (value, { value: bytes }) => {
-    const nodes = decodeRange(bytes).replicas.map(({ nodeId }) => `n${nodeId}`);
+    const nodes = decodeReplicas(bytes).map((nodeId) => `n${nodeId}`);
     return `r${value.range_id} on ${nodes.join(", ")}`;
   },
 };
@@ -78,10 +75,8 @@ function formatNode(value: Plain): string {
   const address = partOf(value, "address").address_field;
   const { tiers } = partOf(value, "locality");
   const locality = (Array.isArray(tiers) ? (tiers as Plain[]) : []).map((tier) => `${tier.key}=${tier.value}`);
-  return (
-    [address, locality.join(), value.build_tag].filter((part) => part !== undefined && part !== "").join(" ") +
-    attributesOf(value)
-  );
+  const parts = [address, locality.join(), value.build_tag].filter((part) => part !== undefined && part !== "");
+  return parts.join(" ") + attributesOf(value);
 }
 
 function attributesOf(value: Plain): string {

@@ -70,7 +70,7 @@ function valueIn(key: string, id: number, text: string): Value {
   }
   const uuid = text.replaceAll("-", "").trim();
   const isId = (kind === "cluster-id" || kind === "sentinel") && /^[\da-f]{32}$/i.test(uuid);
-  if (isId) return { data: Uint8Array.from(uuid.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16)), nodeId: 0 };
+  if (isId) return { data: Uint8Array.fromHex(uuid), nodeId: 0 };
   return { data: new TextEncoder().encode(text.trim()), nodeId: id };
 }
 

@@ -26,15 +26,8 @@ export function observeInfoStatus(status: unknown, observer: ClusterObserver): n
     if (hops === 0 && numberIn(info, "peerId") === 0 && nodeId > 0) own = nodeId;
     const originStamp = stampIn(info, "origStamp");
     if (originStamp !== null && originStamp > latest) latest = originStamp;
-    observer.info({
-      key,
-      rawBytes,
-      time: stampIn(recordIn(value, "timestamp"), "wallTime"),
-      originStamp,
-      ttlStamp: stampIn(info, "ttlStamp"),
-      nodeId,
-      hops,
-    });
+    const time = stampIn(recordIn(value, "timestamp"), "wallTime");
+    observer.info({ key, rawBytes, time, originStamp, ttlStamp: stampIn(info, "ttlStamp"), nodeId, hops });
   }
   observeConnections(status, own, reportTime(latest), observer);
   return entries.length;

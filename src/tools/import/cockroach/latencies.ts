@@ -11,10 +11,7 @@ const assumed = { near: 0.2, region: 1, far: 60 } as const;
 type Distance = keyof typeof assumed;
 
 /** The lines below `sites:`. Latencies are the medians of what nodes have measured, and assumed where they have not. */
-export function siteLines(
-  places: Places,
-  { nodes, roundTrips }: Pick<ObservedCluster, "nodes" | "roundTrips">,
-): string[] {
+export function siteLines(places: Places, { nodes, roundTrips }: ObservedCluster): string[] {
   const { names, assumptions } = places;
   const siteOf = new Map(nodes.map(({ id }, index) => [id, places.siteOf[index] ?? 0]));
   const measured = new Map<string, number[]>();
@@ -25,14 +22,9 @@ export function siteLines(
   const notes = assumptions.map(comment);
   if (names.length === 1) {
     const rtt = medianOf(measured.get(pairOf(0, 0)) ?? []);
-    const latency = `latency: ${rounded((rtt ?? assumed.near) / 2)} ms`;
-    return [
-      ...notes,
-      rtt === null
-        ? "# assumed: all nodes are in one place"
-        : "# Half the median of the round trips that were measured.",
-      latency,
-    ];
+    const source =
+      rtt === null ? "assumed: all nodes are in one place" : "Half the median of the round trips that were measured.";
+    return [...notes, comment(source), `latency: ${rounded((rtt ?? assumed.near) / 2)} ms`];
   }
   const guessed = new Set<Distance>();
   const cell = (from: number, to: number) => {

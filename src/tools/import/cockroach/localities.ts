@@ -1,5 +1,5 @@
 import type { Tier } from "../../../gossip/wire/descriptors.ts";
-import { isRecord } from "../../../kernel/json.ts";
+import { isRecord, jsonOrNull } from "../../../kernel/json.ts";
 import { listIn, textIn } from "./json-values.ts";
 
 /** The tiers of `region=eu,zone=a`, or of the JSON that older releases have in their tables: `{"region": "eu"}`. */
@@ -12,12 +12,7 @@ export function tiersIn(text: string): Tier[] {
 }
 
 function tiersInJson(text: string): Tier[] {
-  let json: unknown;
-  try {
-    json = JSON.parse(text);
-  } catch {
-    return [];
-  }
+  const json = jsonOrNull(text);
   const listed = listIn(json, "tiers");
   if (listed.length > 0 || !isRecord(json)) return listed.map(tierOf);
   // The database sorts the keys of JSON, so the order of the tiers has to come from their names.

@@ -1,5 +1,5 @@
 import { isRecord } from "../../../kernel/json.ts";
-import { sum } from "../../../kernel/sum.ts";
+import { sumBy } from "../../../kernel/sum.ts";
 import { second } from "../../../kernel/time.ts";
 import type { Absence, ObservedNode } from "./cluster.ts";
 import { idIn, listIn, numberIn, recordIn, textIn } from "./json-values.ts";
@@ -12,12 +12,9 @@ import type { ClusterObserver } from "./observer.ts";
  */
 export function observeNodeStatus(status: unknown, observer: ClusterObserver): number | null {
   const states = observeLiveness(status, observer);
-  if (states > 0 && listIn(status, "nodes").length === 0) return states;
   const nodes = listIn(status, "nodes");
-  if (nodes.length > 0) {
-    const found = sum(nodes.map((node) => observeNodeStatus(node, observer) ?? 0));
-    return found === 0 ? null : found;
-  }
+  if (nodes.length > 0) return sumBy(nodes, (node) => observeNodeStatus(node, observer) ?? 0) || null;
+  if (states > 0) return states;
   const descriptor = recordIn(status, "desc");
   const id = idIn(descriptor, "nodeId");
   if (descriptor === null || id === 0) return null;

@@ -1,12 +1,20 @@
+import type { Info } from "../../../gossip/info.ts";
+import { nanosecondsSince1970, unset } from "../../../gossip/stamp.ts";
 import { valueData, verifyValue } from "../../../gossip/wire/checksum.ts";
 import { compareUtf8 } from "../../../gossip/wire/varint.ts";
 import type { Duration } from "../../../kernel/time.ts";
 import { show } from "../../../scenario/written.ts";
 import { assembledCluster } from "./assembled-cluster.ts";
-import type { Absence, ObservedCluster, ObservedConnection, ObservedInfo, ObservedNode, RoundTrip } from "./cluster.ts";
-import type { ConnectionReport } from "./connection-reports.ts";
-import { LoggedGossip } from "./logged-gossip.ts";
-import { tidied } from "./tidied.ts";
+import {
+  type Absence,
+  type ObservedCluster,
+  type ObservedConnection,
+  type ObservedInfo,
+  type ObservedNode,
+  type RoundTrip,
+  tidied,
+} from "./cluster.ts";
+import { type ConnectionReport, LoggedGossip } from "./connection-reports.ts";
 
 /** An info as sent or reported by a node. Times are in nanoseconds since 1970. */
 export interface HeardInfo {
@@ -22,6 +30,19 @@ export interface HeardInfo {
   /** Who published it. */
   readonly nodeId: number;
   readonly hops: number;
+}
+
+/** Converts an info from a gossip stream for a `ClusterObserver`. */
+export function heardInfo({ key, value, originStamp, ttlStamp, nodeId, hops }: Info): HeardInfo {
+  return {
+    key,
+    rawBytes: value.bytes,
+    time: value.time === unset ? null : nanosecondsSince1970(value.time),
+    originStamp: nanosecondsSince1970(originStamp),
+    ttlStamp: nanosecondsSince1970(ttlStamp),
+    nodeId,
+    hops,
+  };
 }
 
 /** A node known from another source than its gossip: a log, the status of a connection, a list of nodes. */

@@ -33,15 +33,15 @@ export function placesOf(nodes: readonly ObservedNode[]): Places {
   while (depth > 0 && sitesAt(depth).size > maxSites) depth--;
   const sites = sitesAt(depth);
   const order = [...sites.keys()];
-  const names = uniqueNames([...sites.values()].map((locality) => locality.slice(0, depth)));
+  const localities = [...sites.values()].map((locality) => locality.slice(0, depth));
   const ignored =
     depth < deepest ? [`assumed: nodes differ in no more than the first ${depth} tiers of their locality`] : [];
   const unplaced = nodes.filter(({ locality }) => locality.length === 0).length;
   const unknown =
     unplaced > 0 && order.length > 1 ? [`assumed: nodes without a locality (${unplaced}) are at one place`] : [];
   return {
-    names,
-    localities: [...sites.values()].map((locality) => locality.slice(0, depth)),
+    names: uniqueNames(localities),
+    localities,
     siteOf: nodes.map(({ locality }) => order.indexOf(textOf(locality.slice(0, depth)))),
     assumptions: [...ignored, ...unknown],
   };
@@ -76,14 +76,7 @@ export function measuredPlacesOf(
       (name) => name !== "",
     );
     const candidates = [locality.map(({ key, value }) => `${key}=${value}`).join(), ...runs, ...own];
-    return (
-      candidates.map(find).find((site) => site >= 0) ??
-      values
-        .toReversed()
-        .map(within)
-        .find((site) => site >= 0) ??
-      -1
-    );
+    return [...candidates.map(find), ...values.toReversed().map(within)].find((site) => site >= 0) ?? -1;
   });
   if (names.length === 1) siteOf.fill(0);
   const homeless = nodes.filter((_, index) => siteOf[index] === -1).map(({ id }) => id);

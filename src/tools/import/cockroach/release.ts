@@ -20,10 +20,7 @@ export function newerThanKnown({ version, buildTag }: Pick<ObservedNode, "versio
 }
 
 /** The release whose timers fit best, the newest one among equals; null if no info shows any timer. */
-export function releaseByTimers({
-  infos,
-  leaseDuration,
-}: Pick<ObservedCluster, "infos" | "leaseDuration">): Release | null {
+export function releaseByTimers({ infos, leaseDuration }: ObservedCluster): Release | null {
   const ttlOf = (prefix: string) => infos.find(({ key, ttl }) => key.startsWith(prefix) && ttl !== null)?.ttl;
   const [sentinel, store] = [ttlOf("sentinel"), ttlOf("store:")];
   if (sentinel === undefined && store === undefined) return null;

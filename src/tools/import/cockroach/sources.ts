@@ -1,5 +1,5 @@
 import { isRecord } from "../../../kernel/json.ts";
-import { formatCount } from "../../../kernel/units.ts";
+import { countOf } from "../../../report/format.ts";
 import { ObservationError } from "./cluster.ts";
 import { areClusterColumns, columnName, observeRow } from "./cluster-rows.ts";
 import { GossipValues } from "./gossip-values.ts";
@@ -17,16 +17,14 @@ import { StatusLog } from "./status-log.ts";
  */
 export function observeText(text: string, observer: ClusterObserver): string | null {
   if (text.slice(0, 4096).includes("\0")) return null;
-  const found = new Findings();
-  const lines = new LineReader(observer, found);
+  const reader = new TextReader(observer);
   const problems: string[] = [];
   for (const part of partsOf(unwrapped(text))) {
-    if (typeof part === "string") lines.read(part);
+    if (typeof part === "string") reader.readLines(part);
     else if ("problem" in part) problems.push(part.problem);
-    else observeJson(part.json, { observer, found, lines });
+    else reader.readJson(part.json);
   }
-  lines.end();
-  const words = found.describe();
+  const words = reader.end();
   if (words === null && problems[0] !== undefined) throw new ObservationError(problems[0]);
   for (const problem of problems) observer.skip(problem);
   return words;
@@ -43,48 +41,6 @@ function unwrapped(text: string): string {
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: they begin with the escape character
 const colours = /\u001b\[[\d;]*m/g;
-
-class Findings {
-  readonly #counts = new Map<string, number>();
-
-  add(what: string, count = 1): void {
-    this.#counts.set(what, (this.#counts.get(what) ?? 0) + count);
-  }
-
-  describe(): string | null {
-    const words = [...this.#counts].map(([what, count]) => `${formatCount(count)} ${what}${count === 1 ? "" : "s"}`);
-    return words.length === 0 ? null : words.join(", ");
-  }
-}
-
-interface Reading {
-  readonly observer: ClusterObserver;
-  readonly found: Findings;
-  readonly lines: LineReader;
-}
-
-/** Snapshots of several nodes may be anywhere in a document, such as in a mapping by node. */
-const maxDepth = 3;
-
-function observeJson(json: unknown, reading: Reading, depth = 0): void {
-  const { observer, found, lines } = reading;
-  if (Array.isArray(json)) {
-    for (const item of json) if (isRecord(item)) observeJson(item, reading, depth);
-    return;
-  }
-  const infos = observeInfoStatus(json, observer);
-  if (infos !== null) found.add("info", infos);
-  const nodes = observeNodeStatus(json, observer);
-  if (nodes !== null) found.add("node", nodes);
-  if (infos !== null || nodes !== null) return;
-  if (observeJsonRow(json, observer)) {
-    found.add("table row");
-    return;
-  }
-  const message = logLineIn(json);
-  if (message !== "") lines.read(message, logTimeIn(json));
-  else if (isRecord(json) && depth < maxDepth) observeJson(Object.values(json), reading, depth + 1);
-}
 
 /**
  * An entry of a log in JSON, the compact one too, or a line as Docker keeps it: as the text of a plain log. Empty for
@@ -113,38 +69,68 @@ function observeJsonRow(json: unknown, observer: ClusterObserver): boolean {
   return observeRow(new Map(cells), observer);
 }
 
-class LineReader {
-  readonly #found: Findings;
+/** Passes the parts of one text to the readers of each format, and counts what they find. */
+class TextReader {
+  readonly #observer: ClusterObserver;
   readonly #values: GossipValues;
   readonly #log: StatusLog;
   readonly #table: NodeTable;
+  readonly #counts = new Map<string, number>();
 
-  constructor(observer: ClusterObserver, found: Findings) {
-    this.#found = found;
+  constructor(observer: ClusterObserver) {
+    this.#observer = observer;
     this.#values = new GossipValues(observer);
     this.#log = new StatusLog(observer);
     this.#table = new NodeTable(observer);
   }
 
-  read(text: string, time: number | null = null): void {
+  readJson(json: unknown, depth = 0): void {
+    if (Array.isArray(json)) {
+      for (const item of json) if (isRecord(item)) this.readJson(item, depth);
+      return;
+    }
+    const infos = observeInfoStatus(json, this.#observer);
+    if (infos !== null) this.#found("info", infos);
+    const nodes = observeNodeStatus(json, this.#observer);
+    if (nodes !== null) this.#found("node", nodes);
+    if (infos !== null || nodes !== null) return;
+    if (observeJsonRow(json, this.#observer)) {
+      this.#found("table row");
+      return;
+    }
+    const message = logLineIn(json);
+    if (message !== "") this.readLines(message, logTimeIn(json));
+    else if (isRecord(json) && depth < maxDepth) this.readJson(Object.values(json), depth + 1);
+  }
+
+  readLines(text: string, time: number | null = null): void {
     for (const line of text.replace(/[\u00a0\u202f]/g, " ").split(/\r\n|\n|\r/)) {
       if (line === "" || line.length > maxLine) continue;
       const values = this.#values.read(line);
-      if (values > 0) this.#found.add("gossip value", values);
-      else if (this.#log.read(line, time)) this.#found.add("log line");
-      else this.#addRows(this.#table.read(line));
+      if (values > 0) this.#found("gossip value", values);
+      else if (this.#log.read(line, time)) this.#found("log line");
+      else this.#foundRows(this.#table.read(line));
     }
   }
 
-  end(): void {
+  /** Returns what was found, in words; null for nothing. */
+  end(): string | null {
     this.#log.end();
-    this.#addRows(this.#table.end());
+    this.#foundRows(this.#table.end());
+    return [...this.#counts].map(([what, count]) => countOf(count, what)).join(", ") || null;
   }
 
-  #addRows(count: number): void {
-    if (count > 0) this.#found.add("table row", count);
+  #found(what: string, count = 1): void {
+    this.#counts.set(what, (this.#counts.get(what) ?? 0) + count);
+  }
+
+  #foundRows(count: number): void {
+    if (count > 0) this.#found("table row", count);
   }
 }
+
+/** Snapshots of several nodes may be anywhere in a document, such as in a mapping by node. */
+const maxDepth = 3;
 
 /** The connectivity of thousands of nodes is one line. */
 const maxLine = 1_000_000;

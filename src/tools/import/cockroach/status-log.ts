@@ -1,6 +1,6 @@
 import { sum } from "../../../kernel/sum.ts";
+import type { LoggedList } from "./connection-reports.ts";
 import { isRedacted } from "./localities.ts";
-import type { LoggedList } from "./logged-gossip.ts";
 import type { ClusterObserver } from "./observer.ts";
 
 type Section = "client" | "server" | "connectivity";
@@ -84,10 +84,8 @@ export class StatusLog {
   }
 
   #begin(section: Section): LoggedList {
-    const list = this.#observer.logs.begin(
-      section === "connectivity" ? section : `${section} of ${this.#own}`,
-      this.#time,
-    );
+    const name = section === "connectivity" ? section : `${section} of ${this.#own}`;
+    const list = this.#observer.logs.begin(name, this.#time);
     this.#current = { section, list };
     return list;
   }

@@ -26,10 +26,10 @@ export function decodeLiveness(value: Uint8Array): { readonly nodeId: number; re
   };
 }
 
-/** The value of `first-range`. */
-export function decodeRange(value: Uint8Array): { readonly replicas: readonly { readonly nodeId: number }[] } {
+/** The value of `first-range`: the ids of the nodes with its replicas. */
+export function decodeReplicas(value: Uint8Array): number[] {
   const message = decodeMessage<{ replicas: { node_id: number }[] }>("cockroach.roachpb.RangeDescriptor", value);
-  return { replicas: message.replicas.map(({ node_id }) => ({ nodeId: node_id })) };
+  return message.replicas.map(({ node_id }) => node_id);
 }
 
 /** The value of `cluster-id` and of the sentinel, 16 bytes, as it is written. */

@@ -4,9 +4,8 @@ import { exactDuration, exactSize } from "../../../kernel/units.ts";
 import { keyProblems } from "../../../scenario/workload/key-problems.ts";
 import { show } from "../../../scenario/written.ts";
 import { observedBackground } from "./background.ts";
-import { type ObservedCluster, type ObservedInfo, publishingInterval } from "./cluster.ts";
+import { type ObservedCluster, type ObservedInfo, publishingInterval, tidied } from "./cluster.ts";
 import type { WrittenOptions } from "./patches.ts";
-import { tidied } from "./tidied.ts";
 import { comment, inline, scalar } from "./yaml-text.ts";
 
 /** The nodes for which a workload is made. */
@@ -33,22 +32,13 @@ export function workloadLines(context: WorkloadContext): string[] {
   const options = { ...Object.fromEntries(patched), ...background.options };
   // A mapping even without options, so that `--set workload.0.use.storeInterval=1min` keeps the release.
   const use = inline({ version: release, ...options });
-  return [
-    ...assumptions.map((line) => comment(`assumed: ${line}`)),
-    `- use: ${use}`,
-    ...customItems(leftOver, context),
-  ];
-}
-
-/** Infos that differ in nothing but the node that publishes them. */
-interface Family {
-  /** `{node}` stands for the one that publishes it. */
-  readonly key: string;
-  readonly infos: ObservedInfo[];
+  const notes = assumptions.map((line) => comment(`assumed: ${line}`));
+  return [...notes, `- use: ${use}`, ...customItems(leftOver, context)];
 }
 
 function customItems(infos: readonly ObservedInfo[], context: WorkloadContext): string[] {
-  const families = new Map<string, Family>();
+  /** Infos that differ in nothing but their publisher, by a key in which `{node}` stands for it. */
+  const families = new Map<string, ObservedInfo[]>();
   const lines: string[] = [];
   for (const info of infos) {
     const [problem] = keyProblems(info.key, []);
@@ -59,12 +49,12 @@ function customItems(infos: readonly ObservedInfo[], context: WorkloadContext): 
     const suffix = `:${info.nodeId}`;
     const isOwn = info.key.endsWith(suffix) && context.idOf.has(info.nodeId);
     const key = isOwn ? `${info.key.slice(0, -suffix.length)}:{node}` : info.key;
-    families.getOrInsert(key, { key, infos: [] }).infos.push(info);
+    families.getOrInsert(key, []).push(info);
   }
-  return [...lines, ...[...families.values()].flatMap((family) => customItem(family, context))];
+  return [...lines, ...[...families].flatMap(([key, family]) => customItem(key, family, context))];
 }
 
-function customItem({ key, infos }: Family, { cluster, idOf }: WorkloadContext): string[] {
+function customItem(key: string, infos: readonly ObservedInfo[], { cluster, idOf }: WorkloadContext): string[] {
   const from = [...new Set(infos.map(({ nodeId }) => idOf.get(nodeId) ?? 1))].sort((a, b) => a - b);
   const isEveryone = from.length === idOf.size && from.length > 1;
   const ttl = infos.reduce((most, info) => Math.max(most, info.ttl ?? Number.POSITIVE_INFINITY), 0);

@@ -25,6 +25,11 @@ export function under(entries: readonly ConfigEntry[], prefix: readonly string[]
     .map((entry) => ({ ...entry, path: entry.path.slice(prefix.length) }));
 }
 
+/** A later file replaces a list as a whole. */
+export function listUnder(entries: readonly ConfigEntry[], key: string): ConfigEntry[] {
+  return under(entries, [key]).filter(({ file }, _, all) => file === all.at(-1)?.file);
+}
+
 /** The last entry with a value at a dotted path. */
 export function lookUp(entries: readonly ConfigEntry[], dotted: string): ConfigEntry | undefined {
   return entries.findLast(

@@ -84,18 +84,8 @@ function ofOperator(document: ConfigurationDocument): Installation[] {
   if (place === undefined || product === undefined) return [];
   const problem = `an operator decides the pods of a ${kind}; import its workloads and ConfigMaps from \`kubectl get\``;
   const [name, namespace] = [objectName(document), namespaceOf(document)];
-  return [
-    {
-      name,
-      namespace,
-      place,
-      problem,
-      program: product.toLowerCase(),
-      release: name,
-      joins: null,
-      documents: [document],
-    },
-  ];
+  const program = product.toLowerCase();
+  return [{ name, namespace, place, problem, program, release: name, joins: null, documents: [document] }];
 }
 
 function joining(
@@ -130,17 +120,11 @@ function ofRelease(document: ConfigurationDocument, documents: readonly Configur
   const own = [document, ...mountedBy(document, documents)];
   const common = { name, namespace, release: name, joins: null, documents: own };
   const charts = document.filter((entry) => chartKey.test(entry.name));
-  const shown = [...productsIn(own.flat())];
   if (charts.length === 0) {
-    const [[named], place] = [
-      namedIn(name),
-      document.find(({ path }) => path.includes("values") || path.includes("helm")),
-    ];
-    return (named && place ? [[named, place] as const] : shown).map(([program, place]) => ({
-      ...common,
-      program,
-      place,
-    }));
+    const [named] = namedIn(name);
+    const values = document.find(({ path }) => path.includes("values") || path.includes("helm"));
+    if (named && values) return [{ ...common, program: named, place: values }];
+    return [...productsIn(own.flat())].map(([program, place]) => ({ ...common, program, place }));
   }
   const isBitnami = valuesAt(document, /(?:\bchart|repoURL|^repo\w*|sourceRef\.name)$/).some((one) =>
     one.includes("bitnami"),

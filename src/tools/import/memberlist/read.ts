@@ -44,12 +44,8 @@ export function readMemberlistConfiguration(
   listVersions(product, reading);
   if (cluster.workloads.some(({ isCompose }) => isCompose))
     findings.guess("zones", "the services run in several zones, although Compose puts them on one host");
-  listUnused(
-    related.filter((setting) => !findings.has(setting)),
-    program,
-    options,
-    findings,
-  );
+  const unread = related.filter((setting) => !findings.has(setting));
+  listUnused(unread, program, options, findings);
   const others = documents.flat().filter((entry) => entry.value !== null && !findings.has(entry));
   const unrelated = others.filter((entry) => !listStray(entry, findings)).length;
   findings.assumed.add(`whatever the files leave unset has the default of a current ${read.program}`);

@@ -1,6 +1,6 @@
 import { composeKind } from "./compose.ts";
 import { type ConfigurationDocument, kindOf, mayMatch, namespaceOf, objectName } from "./documents.ts";
-import { type ConfigEntry, childrenOf, isIndex, lookUp, under, valuesAt } from "./entry.ts";
+import { type ConfigEntry, childrenOf, isIndex, listUnder, lookUp, under, valuesAt } from "./entry.ts";
 import { configsAmong, mountedBy } from "./mounts.ts";
 import { imageOf, namedIn, shortName } from "./product.ts";
 
@@ -97,11 +97,8 @@ function workloadOf(
   };
 }
 
-/** A later file replaces a list as a whole. */
 function commandOf(container: readonly ConfigEntry[]): ConfigEntry[] {
-  return ["command", "args"].flatMap((key) =>
-    under(container, [key]).filter(({ file }, _, all) => file === all.at(-1)?.file),
-  );
+  return [...listUnder(container, "command"), ...listUnder(container, "args")];
 }
 
 /** Undefined for a sidecar or a one-off command. An image with another name shows itself by its flags. */
@@ -112,13 +109,9 @@ function programOf(container: readonly ConfigEntry[]): string | undefined {
   const line = command.map(({ value }) => value).join(" ");
   const has = (pattern: RegExp) => flagsIn(command).some(({ name, value }) => pattern.test(`${name}=${value}`));
   if (/\bagent\b/.test(line) && (product === "consul" || has(/^-(?:retry-join|config-dir)=/))) return "consul";
-  if (
-    /(?:^|\bconsul +)(?:acl|kv|connect|config|services|catalog|intention|members|monitor|operator|watch|tls|keygen|snapshot)\b|\bch(?:own|mod)\b/.test(
-      line,
-    ) &&
-    !has(/^-config\.file=/)
-  )
-    return undefined;
+  const oneOff =
+    /(?:^|\bconsul +)(?:acl|kv|connect|config|services|catalog|intention|members|monitor|operator|watch|tls|keygen|snapshot)\b|\bch(?:own|mod)\b/;
+  if (oneOff.test(line) && !has(/^-config\.file=/)) return undefined;
   if (product !== undefined) return product;
   const name = shortName(image?.value ?? null);
   if (name !== "pyroscope" && !has(/^-(?:target=[a-z,-]+$|target=\$|memberlist\.)/)) return undefined;

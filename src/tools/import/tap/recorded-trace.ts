@@ -11,7 +11,7 @@ interface Row {
   readonly key: string;
   readonly size: number;
   /** Null: for ever. */
-  readonly ttl: bigint | null;
+  readonly ttl: Duration | null;
 }
 
 /**
@@ -42,7 +42,7 @@ export class RecordedTrace {
         nodeId,
         key,
         size: Math.max(0, value.bytes.length - headerLength),
-        ttl: expiry === int64Max ? null : expiry - made,
+        ttl: expiry === int64Max ? null : Math.max(1, Number(expiry - made)),
       });
     }
   }
@@ -56,10 +56,12 @@ export class RecordedTrace {
   /** The file, and what is not in it: one line each. Nodes have the ids that they get in a scenario of the cluster. */
   csv({ nodes }: ObservedCluster): { readonly text: string; readonly leftOut: readonly string[] } {
     const idOf = new Map(nodes.map(({ id }, index) => [id, index + 1]));
-    const rows = this.#rows.filter(({ nodeId }) => idOf.has(nodeId));
+    const rows = this.#rows
+      .filter(({ nodeId }) => idOf.has(nodeId))
+      .map(({ time, nodeId, key, size, ttl }) => [Number(time), idOf.get(nodeId) ?? null, key, size, ttl]);
     const strangers = this.#rows.length - rows.length;
     return {
-      text: [...csvLines(tableOf(rows, (id) => idOf.get(id) ?? null))].join(""),
+      text: [...csvLines({ columns, rows })].join(""),
       leftOut: [
         ...(strangers > 0 ? [`${strangers} infos of nodes that are not in the cluster any more`] : []),
         ...(this.#isCut ? [`what came after the first ${maxRows} infos`] : []),
@@ -68,25 +70,13 @@ export class RecordedTrace {
   }
 }
 
-/** Nodes have the ids that `idOf` gives. */
-function tableOf(rows: readonly Row[], idOf: (node: number) => number | null): Table {
-  return {
-    columns: [
-      { name: "time_ns", type: "integer" },
-      { name: "node", type: "integer" },
-      { name: "key", type: "text" },
-      { name: "size_bytes", type: "integer" },
-      { name: "ttl_ns", type: "integer" },
-    ],
-    rows: rows.map(({ time, nodeId, key, size, ttl }) => [
-      Number(time),
-      idOf(nodeId),
-      key,
-      size,
-      ttl === null ? null : Math.max(1, Number(ttl)),
-    ]),
-  };
-}
+const columns: Table["columns"] = [
+  { name: "time_ns", type: "integer" },
+  { name: "node", type: "integer" },
+  { name: "key", type: "text" },
+  { name: "size_bytes", type: "integer" },
+  { name: "ttl_ns", type: "integer" },
+];
 
 /** The most rows that a scenario can replay. */
 const maxRows = 1_000_000;

@@ -4,11 +4,12 @@ import { aborted } from "node:util";
 import type { Info } from "../../../gossip/info.ts";
 import { nanosecondsSince1970 } from "../../../gossip/stamp.ts";
 import type { Duration } from "../../../kernel/time.ts";
-import { exactDuration, formatCount, formatDuration } from "../../../kernel/units.ts";
+import { exactDuration, formatDuration } from "../../../kernel/units.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { quantile } from "../../../measure/stats/statistics.ts";
 import { preciseTime } from "../../../node/grpc/environment.ts";
 import { readClientIdentity } from "../../../node/process/certificates.ts";
+import { countOf } from "../../../report/format.ts";
 import { checkOwnFile } from "../../../runner/files/own-files.ts";
 import { writeReportFile } from "../../../runner/files/report-file.ts";
 import { shellCommand } from "../../../runner/terminal/command-lines.ts";
@@ -17,9 +18,8 @@ import type { Io } from "../../../runner/terminal/io.ts";
 import { scenarioName } from "../../../scenario/scenario-name.ts";
 import { clusterInFull, clusterSummary } from "../cluster-report/terminal.ts";
 import { ObservationError, type ObservedCluster } from "../cockroach/cluster.ts";
-import { ClusterObserver } from "../cockroach/observer.ts";
+import { ClusterObserver, heardInfo } from "../cockroach/observer.ts";
 import { scenarioText } from "../cockroach/scenario.ts";
-import { heardInfo } from "../heard-info.ts";
 import { RecordedTrace } from "./recorded-trace.ts";
 import { Tap } from "./tap.ts";
 
@@ -125,21 +125,20 @@ function checkFolder(out: string, force: boolean, { cwd }: Io): void {
   }
 }
 
+interface Tapped {
+  readonly out: string;
+  readonly address: string;
+  readonly cluster: ObservedCluster;
+  readonly trace: RecordedTrace;
+  /** What may be missing; empty for nothing. */
+  readonly warning: string;
+}
+
 /**
  * Writes a scenario of the cluster, the recording of what it published, and all that is known of it. Throws
  * `UserError`.
  */
-function writeTapped(
-  tapped: {
-    readonly out: string;
-    readonly address: string;
-    readonly cluster: ObservedCluster;
-    readonly trace: RecordedTrace;
-    /** What may be missing; empty for nothing. */
-    readonly warning: string;
-  },
-  io: Pick<Io, "cwd" | "out" | "err">,
-): void {
+function writeTapped(tapped: Tapped, io: Io): void {
   const { out, cluster, trace, warning } = tapped;
   const { text, leftOut } = trace.csv(cluster);
   const notes = [...(warning === "" ? [] : [warning]), ...leftOut.map((what) => `not in trace.csv: ${what}`)];
@@ -153,14 +152,11 @@ function writeTapped(
     writeReportFile(resolve(io.cwd, path), path, content);
   }
   const run = shellCommand(["npx", "gossipsim", "run", join(out, scenarioFile)]);
-  io.err(
-    `\nwrote ${Object.keys(files)
-      .map((name) => join(out, name))
-      .join(", ")}; run the scenario with: ${run}\n`,
-  );
+  const paths = Object.keys(files).map((name) => join(out, name));
+  io.err(`\nwrote ${paths.join(", ")}; run the scenario with: ${run}\n`);
 }
 
-function scenario({ out, address, cluster }: { out: string; address: string; cluster: ObservedCluster }): string {
+function scenario({ out, address, cluster }: Tapped): string {
   try {
     return scenarioText(cluster, { name: scenarioName(resolve(out)), source: `the gossip of ${address}`, rtt: null });
   } catch (error) {
@@ -210,7 +206,7 @@ export class TapRecorder {
     const delays = Float64Array.from(this.#delays).sort();
     if (delays.length === 0) return "";
     const [median, p99] = [50, 99].map((percent) => formatDuration(quantile(delays, percent) ?? 0));
-    const versions = `${formatCount(delays.length)} ${delays.length === 1 ? "update" : "updates"}`;
+    const versions = countOf(delays.length, "update");
     return `\npropagation delay to this tap: median ${median}, p99 ${p99} (${versions}; includes clock offsets)\n`;
   }
 }

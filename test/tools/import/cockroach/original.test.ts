@@ -4,7 +4,7 @@ import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { second } from "../../../../src/kernel/time.ts";
 import { readBundle } from "../../../../src/tools/import/bundle.ts";
-import { keyKinds } from "../../../../src/tools/import/cockroach/key-kinds.ts";
+import { keyKinds } from "../../../../src/tools/import/cluster-report/terminal.ts";
 import { ClusterObserver } from "../../../../src/tools/import/cockroach/observer.ts";
 import { scenarioText } from "../../../../src/tools/import/cockroach/scenario.ts";
 import { observeText } from "../../../../src/tools/import/cockroach/sources.ts";
@@ -24,12 +24,8 @@ async function clusterIn(...files: readonly string[]) {
 const statuses = ["n1-1.json.gz", "n1-2.json.gz", "n2-1.json.gz", "n2-2.json.gz"];
 
 test("two snapshots of real nodes yield the intervals of their infos", async () => {
-  const kinds = keyKinds(await clusterIn(...statuses)).map(({ pattern, count, interval }) => [
-    pattern,
-    count,
-    interval,
-  ]);
-  expect(kinds).toEqual([
+  const kinds = keyKinds(await clusterIn(...statuses));
+  expect(kinds.map(({ pattern, count, interval }) => [pattern, count, interval])).toEqual([
     ["cluster-id", 1, 2.25 * second],
     ["distsql-draining:*", 5, null],
     ["distsql-version:*", 5, null],

@@ -1,4 +1,4 @@
-import { type ConfigEntry, childrenOf, formatPlace, lookUp, refuse, snakeCase, under } from "../entry.ts";
+import { type ConfigEntry, childrenOf, formatPlace, listUnder, lookUp, refuse, snakeCase, under } from "../entry.ts";
 import type { Findings } from "../findings.ts";
 import { defaultZones, type Reading } from "../reading.ts";
 import { autoscalingAssumption, booleanOf, isUnknown, replicaCount } from "../values.ts";
@@ -130,14 +130,7 @@ function isInLokiMode(name: string, values: readonly ConfigEntry[]): boolean {
 function zonesOf(component: readonly ConfigEntry[], byDefault: boolean): string[] {
   const replication = under(component, ["zoneAwareReplication"]);
   if (!isOn(replication, "enabled", byDefault)) return [];
-  // A later file replaces a list as a whole.
-  const listed = under(replication, ["zones"]);
-  const zones = [
-    ...childrenOf(
-      listed.filter(({ file }) => file === listed.at(-1)?.file),
-      [],
-    ).values(),
-  ];
+  const zones = [...childrenOf(listUnder(replication, "zones"), []).values()];
   return zones.length === 0
     ? defaultZones
     : zones.map((zone, index) => scheduledZone(zone) ?? lookUp(zone, "name")?.value ?? `zone-${index + 1}`);

@@ -63,10 +63,8 @@ export function podsOfManifests(
         `"${target.value}", which is no known target of ${product.name}, joins no ring (${formatPlace(target)})`,
       );
     if (!workload.isLabelled && rings === undefined) {
-      findings.skip(
-        place,
-        ringlessTargets.test(name) ? "this target does not gossip" : `unknown target "${target?.value}"`,
-      );
+      const reason = ringlessTargets.test(name) ? "this target does not gossip" : `unknown target "${target?.value}"`;
+      findings.skip(place, reason);
       return [];
     }
     const zone = workload.zone ?? pinned.get(statedZone(workload)) ?? statedZone(workload);
@@ -97,7 +95,12 @@ export function podsOfConfiguration(settings: readonly Setting[], product: Dskit
   if (target === undefined) return [];
   const { name, rings } = roleOf(target.value ?? "", product);
   if (rings === undefined) refuse(target, `${target.value} is no target of ${product.name} that gossips`);
-  return [{ name, rings, nodes: null, source: "", zones: [], flags: [], environment: new Map() }];
+  return [uncountedPods(name, rings)];
+}
+
+/** Pods of which the files say nothing but what they run. */
+export function uncountedPods(name: string, rings: readonly string[]): Pods {
+  return { name, rings, nodes: null, source: "", zones: [], flags: [], environment: new Map() };
 }
 
 /** What a list of targets runs. The rings are undefined if none of them gossips. */

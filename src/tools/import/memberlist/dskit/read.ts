@@ -1,5 +1,5 @@
 import { assertDefined } from "../../../../kernel/assert.ts";
-import { sumBy } from "../../../../kernel/sum.ts";
+import { sum, sumBy } from "../../../../kernel/sum.ts";
 import { routingDefaults } from "../../../../protocols/memberlist/options.ts";
 import { dskitProgram } from "../../../../protocols/memberlist/programs.ts";
 import { isBridgeGroup } from "../../../../protocols/memberlist/zones.ts";
@@ -22,7 +22,7 @@ import { environmentIn, flagsIn } from "../workloads.ts";
 import { podsOfChart } from "./chart-pods.ts";
 import { chartOf, withBase } from "./charts.ts";
 import { settingOf, sharedSettings } from "./keys.ts";
-import { groupName, ingests, type Pods, podsOfConfiguration, podsOfManifests } from "./pods.ts";
+import { groupName, ingests, type Pods, podsOfConfiguration, podsOfManifests, uncountedPods } from "./pods.ts";
 import { type DskitProduct, ringsOf } from "./products.ts";
 import { heartbeatOf, refuseWithoutGossip } from "./rings.ts";
 
@@ -142,19 +142,9 @@ function sized(
   const ingesters = [...running.filter(ingests), ...stopped];
   if (stopped.length > 0 && asked === null)
     findings.guess("size", "no ingesters, since their replicas are 0; if something else scales them, use --nodes N");
-  if (ingesters.length === 0)
-    ingesters.push({
-      name: ingestingTarget,
-      rings: [ingestingTarget],
-      nodes: null,
-      source: "",
-      zones: [],
-      flags: [],
-      environment: new Map(),
-    });
+  if (ingesters.length === 0) ingesters.push(uncountedPods(ingestingTarget, [ingestingTarget]));
   const weights = ingesters.map(({ nodes }) => nodes || 1);
-  const share = (total: number, groups: number) =>
-    (total * sumBy(weights.slice(0, groups), Number)) / sumBy(weights, Number);
+  const share = (total: number, groups: number) => (total * sum(weights.slice(0, groups))) / sum(weights);
   const all = [...ingesters, ...running.filter((one) => !ingests(one))].map((one, index) => {
     if (ingests(one) && asked !== null)
       return { ...one, nodes: Math.ceil(share(asked, index + 1)) - Math.ceil(share(asked, index)), source: "--nodes" };
@@ -266,12 +256,7 @@ function joiningOf(
 function withBridges(deployment: Deployment, findings: Findings): Deployment {
   const { bridgesPerZone } = routingDefaults;
   findings.guess("size", `${bridgesPerZone} dedicated bridges in each zone, since the files name none`);
-  const bridges = {
-    name: "bridge",
-    nodes: bridgesPerZone * deployment.zones.length,
-    zone: null,
-    source: "assumed",
-    heartbeats: [],
-  };
+  const nodes = bridgesPerZone * deployment.zones.length;
+  const bridges = { name: "bridge", nodes, zone: null, source: "assumed", heartbeats: [] };
   return { ...deployment, groups: [...deployment.groups, bridges] };
 }
