@@ -10,7 +10,29 @@ import type { WorkerTask } from "../../runner/threads/worker-task.ts";
 import type { CallReply } from "../../simulation/system.ts";
 import { cloneForCall, type Parcel, pack, unpack } from "./parcel.ts";
 import { receivedError, type SentError } from "./sent-error.ts";
-import type { ProgramMessage, ProgramOrder, ProgramTaskResult } from "./thread-messages.ts";
+
+/** What a program's thread is started for: one task or one stepped run. */
+export type ProgramOrder =
+  | {
+      readonly task: WorkerTask;
+      /** The checksums of all that an earlier run sent, which this one must repeat. */
+      readonly expected?: readonly number[];
+    }
+  | {
+      readonly job: SimulationJob;
+      /** Carries the requests; `posted` counts them, for a thread that waits without its event loop. */
+      readonly port: MessagePort;
+      readonly posted: Int32Array;
+    };
+
+export type ProgramMessage =
+  { readonly progress: Parameters<OnProgress> } | { readonly value: unknown } | { readonly error: unknown };
+
+export interface ProgramTaskResult {
+  readonly result: unknown;
+  /** Empty unless the scenario is strict. */
+  readonly checksums: readonly number[];
+}
 
 class ProgramThread {
   readonly #worker: Worker;

@@ -224,11 +224,9 @@ export function replaceHandles(factory: HandleFactory): void {
 }
 
 function replaceClientHandles(factory: HandleFactory, sample: net.Socket, wiring: (socket: Members) => object): void {
-  const [asyncId, buffer, nextBuffer] = [
-    symbolOn(sample, "async_id_symbol"),
-    symbolOn(sample, "kBuffer"),
-    symbolOn(sample, "kBufferGen"),
-  ];
+  const asyncId = symbolOn(sample, "async_id_symbol");
+  const buffer = symbolOn(sample, "kBuffer");
+  const nextBuffer = symbolOn(sample, "kBufferGen");
   const normalized = Reflect.get(net, "_normalizeArgs") as (values: unknown[]) => [Members];
   intercept(net.Socket.prototype, "connect", (self, values) => {
     const [options] = Array.isArray(values[0]) ? values[0] : normalized(values);

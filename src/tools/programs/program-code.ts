@@ -70,23 +70,16 @@ function moduleOfNode(scenario: Scenario, node: number): ModuleCode {
   return { folder, files: files.toSorted((a, b) => Number(b.path === entry) - Number(a.path === entry)) };
 }
 
-function clusterOf(
-  run: SystemRun,
-  { disks, onError, ...hooks }: ProgramSetup,
-  lives: Map<number, Life>,
-): ProgramCluster {
+function programProtocol(run: SystemRun, setup: ProgramSetup, load: (life: Life) => Promise<Program>): SystemProtocol {
+  const { scenario } = run;
+  const lives = new Map<number, Life>();
+  const { disks, onSend, onError } = setup;
   const onFailure = (life: Life, thrown: unknown) => {
     const error = blamingAddOn(life, thrown);
     if (onError === undefined) throw error;
     onError(life.host.failure(error));
   };
-  return { ...hooks, run, lives, onFailure, loop: new SharedLoop(), disks: join(disks, String(++runs)) };
-}
-
-function programProtocol(run: SystemRun, setup: ProgramSetup, load: (life: Life) => Promise<Program>): SystemProtocol {
-  const { scenario } = run;
-  const lives = new Map<number, Life>();
-  const cluster = clusterOf(run, setup, lives);
+  const cluster = { run, lives, onSend, onFailure, loop: new SharedLoop(), disks: join(disks, String(++runs)) };
   /** The nodes that have exited with an error, and have not been restarted. */
   const exits = new Map<number, { readonly time: Time; readonly error: unknown }>();
   const optionsOf = (node: number) => programOfNode(scenario, node).options;
@@ -116,7 +109,7 @@ function programProtocol(run: SystemRun, setup: ProgramSetup, load: (life: Life)
     nativeWork: cluster.loop,
     finish(endTime) {
       // A test sees that a node is down. A gate would only see fewer bytes, and pass.
-      for (const { time, error } of exits.values()) if (setup.onError === undefined && time <= endTime) throw error;
+      for (const { time, error } of exits.values()) if (onError === undefined && time <= endTime) throw error;
       checkStarts(endTime, [...programs.values()], scenario);
     },
   };

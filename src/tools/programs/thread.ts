@@ -8,12 +8,12 @@ import { SteppedRun } from "../../runner/stepping/stepped-run.ts";
 import { toThread } from "../../runner/threads/thread-error.ts";
 import { prepareTask, throttled } from "../../runner/threads/worker-task.ts";
 import { virtualizeBuiltins } from "./builtins/install.ts";
+import type { ProgramMessage, ProgramOrder, ProgramTaskResult } from "./launch.ts";
 import { deepError } from "./life.ts";
 import { driveOnLoop } from "./native/event-loop.ts";
 import { pack, unpack } from "./parcel.ts";
 import { programCode } from "./program-code.ts";
 import { sendableError } from "./sent-error.ts";
-import type { ProgramMessage, ProgramOrder, ProgramTaskResult } from "./thread-messages.ts";
 
 const disks: string = workerData.disks;
 const post = (message: ProgramMessage) => parentPort?.postMessage(message);

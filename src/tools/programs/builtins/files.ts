@@ -7,7 +7,7 @@ import { createInterface, type Interface } from "node:readline";
 import { type Life, outsideTurn, refuseUse } from "../life.ts";
 import { type Callback, forbid, virtualize } from "../patch.ts";
 import { badDescriptor, checkWritable, openFilesOf } from "./disk.ts";
-import { printOutput } from "./output.ts";
+import { printOutput } from "./process.ts";
 import { completeLater, promiseLater } from "./thread-pool.ts";
 
 const reading =
@@ -76,11 +76,8 @@ function confine(name: string): void {
 function inline(name: string): void {
   virtualize(fs, name, (life, ...values) => {
     const done = typeof values.at(-1) === "function" ? (values.pop() as Callback) : () => {};
-    completeLater(
-      life,
-      () => (/^(?:read|write)v?$/.test(name) ? transfer(name, values) : [callSync(name, values)]),
-      done,
-    );
+    const work = () => (/^(?:read|write)v?$/.test(name) ? transfer(name, values) : [callSync(name, values)]);
+    completeLater(life, work, done);
   });
   virtualize(fs.promises, name, (life, ...values) => promiseLater(life, () => callSync(name, values)));
 }
@@ -143,10 +140,8 @@ function transfer(name: string, values: readonly unknown[]): unknown[] {
   const positional = typeof second === "object" && second !== null ? second : { offset: second, length, position };
   const options = Object(ArrayBuffer.isView(first) ? { ...positional, buffer: first } : first);
   const [buffer, offset] = [options.buffer ?? Buffer.alloc(16384), options.offset ?? 0];
-  return [
-    callSync(name, [file, buffer, offset, options.length ?? buffer.byteLength - offset, options.position]),
-    buffer,
-  ];
+  const bytes = callSync(name, [file, buffer, offset, options.length ?? buffer.byteLength - offset, options.position]);
+  return [bytes, buffer];
 }
 
 /** The promised `writeFile` and `appendFile` also take streams and other iterables. */

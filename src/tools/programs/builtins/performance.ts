@@ -47,12 +47,7 @@ function virtualizeEntries(
 
 /** An unknown mark stays a name, for Node.js to reject. */
 function measureOptions(life: Life, first: unknown, endMark: unknown): object {
-  const {
-    start,
-    end = endMark,
-    duration,
-    detail,
-  } = typeof first === "string" ? Object({ start: first }) : Object(first);
+  const { start, end = endMark, duration, detail } = Object(typeof first === "string" ? { start: first } : first);
   const timeOf = (mark: unknown) =>
     timelineOf(life).entries.findLast(({ name, entryType }) => name === mark && entryType === "mark")?.startTime ??
     mark;

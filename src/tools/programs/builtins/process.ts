@@ -1,7 +1,8 @@
+import fs from "node:fs";
 import { constants } from "node:os";
-import { deepError, exitSignal, type Life, refuseUse } from "../life.ts";
+import { formatDuration } from "../../../kernel/units.ts";
+import { deepError, exitSignal, type Life, outsideTurn, refuseUse } from "../life.ts";
 import { type Callback, virtualize, virtualizeValue } from "../patch.ts";
-import { printOutput } from "./output.ts";
 
 const registering = "on once off addListener prependListener prependOnceListener removeListener removeAllListeners";
 const inspecting = "listeners rawListeners listenerCount eventNames";
@@ -22,10 +23,7 @@ export function virtualizeProcess(): void {
     return true;
   });
   // An exception that left the drain would corrupt Node's stack of async ids.
-  for (const [owner, name] of [
-    [process, "nextTick"],
-    [globalThis, "queueMicrotask"],
-  ] as const) {
+  for (const [name, owner] of Object.entries({ nextTick: process, queueMicrotask: globalThis })) {
     const real: Callback = virtualize(owner, name, (life, callback: Callback, ...values: unknown[]) =>
       real(() => life.guard(() => callback(...values))),
     );
@@ -69,4 +67,33 @@ export function exitProcess(life: Life, code: number): void {
   life.events.removeAllListeners("exit");
   for (const listener of listeners) listener.call(process, code);
   life.exit();
+}
+
+export function virtualizeOutput(): void {
+  for (const [index, stream] of [process.stdout, process.stderr].entries()) {
+    Object.assign(stream, { fd: index + 1 });
+    virtualize(stream, "write", (life, data: string | Uint8Array, ...rest: unknown[]) => {
+      printOutput(life, data);
+      if (typeof rest.at(-1) === "function") process.nextTick(rest.at(-1) as Callback, null);
+      return true;
+    });
+  }
+}
+
+/** To standard error, since standard output may be a report. A thread's streams would need its event loop. */
+export function printOutput({ host, hasEnded }: Life, data: string | Uint8Array): number {
+  const bytes = Buffer.from(data);
+  if (hasEnded) return bytes.length;
+  const lines = bytes
+    .toString()
+    .replace(/\n$/, "")
+    .replace(/^/gm, `node ${host.id} at ${formatDuration(host.now())}: `);
+  for (let rest = Buffer.from(`${lines}\n`); rest.length > 0;) {
+    try {
+      rest = rest.subarray(outsideTurn(() => fs.writeSync(2, rest)));
+    } catch (error) {
+      if (Object(error).code !== "EAGAIN") break;
+    }
+  }
+  return bytes.length;
 }

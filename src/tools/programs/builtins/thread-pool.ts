@@ -18,13 +18,10 @@ export function completeLater(life: Life, work: () => readonly unknown[], callba
 }
 
 export function promiseLater(life: Life, work: () => unknown): Promise<unknown> {
-  return new Promise((resolve, reject) =>
-    completeLater(
-      life,
-      () => [work()],
-      (error, value) => (error ? reject(error) : resolve(value)),
-    ),
-  );
+  return new Promise((resolve, reject) => {
+    const settle: Callback = (error, value) => (error ? reject(error) : resolve(value));
+    completeLater(life, () => [work()], settle);
+  });
 }
 
 /** A function that calls back if its last argument is a function, and otherwise returns its result. */

@@ -117,12 +117,8 @@ function sleep(life: Life, timing: TimerOptions, value?: unknown, { signal }: Ab
   return new Promise((resolve, reject) => {
     const abort = () => {
       timer.close();
-      reject(
-        Object.assign(new Error("The operation was aborted", { cause: signal?.reason }), {
-          name: "AbortError",
-          code: "ABORT_ERR",
-        }),
-      );
+      const error = new Error("The operation was aborted", { cause: signal?.reason });
+      reject(Object.assign(error, { name: "AbortError", code: "ABORT_ERR" }));
     };
     const wake = () => {
       signal?.removeEventListener("abort", abort);
@@ -152,7 +148,7 @@ export function virtualizeTimers(): void {
     sleep(life, { milliseconds }, undefined, options),
   );
   virtualize(promised.scheduler, "yield", (life) => sleep(life, {}));
-  virtualizeCallbackTimers(timers);
+  virtualizeCallbackTimers();
   for (const kind of ["Timeout", "Interval", "Immediate"]) for (const verb of ["set", "clear"]) separate(verb + kind);
   virtualize(AbortSignal, "timeout", (life, milliseconds) => {
     const controller = new AbortController();
@@ -172,23 +168,15 @@ function separate(name: string): void {
   virtualizeGlobal(name, ownOf, shared);
 }
 
-function virtualizeCallbackTimers(owner: object): void {
+function virtualizeCallbackTimers(): void {
   for (const name of ["setTimeout", "setInterval"]) {
-    const repeats = name === "setInterval";
-    virtualize(
-      owner,
-      name,
-      (life, callback: Callback, milliseconds: unknown, ...values: unknown[]) =>
-        new VirtualTimer(life, callback, { milliseconds, repeats, values }),
-    );
+    virtualize(timers, name, (life, callback: Callback, milliseconds, ...values) => {
+      return new VirtualTimer(life, callback, { milliseconds, repeats: name === "setInterval", values });
+    });
   }
-  virtualize(
-    owner,
-    "setImmediate",
-    (life, callback: Callback, ...values: unknown[]) => new VirtualTimer(life, callback, { values }),
-  );
+  virtualize(timers, "setImmediate", (life, done: Callback, ...values) => new VirtualTimer(life, done, { values }));
   for (const name of ["clearTimeout", "clearInterval", "clearImmediate"]) {
-    virtualize(owner, name, (life, timer) => {
+    virtualize(timers, name, (life, timer) => {
       (timer instanceof VirtualTimer ? timer : numberedOf(life).timers.get(Number(timer)))?.close();
     });
   }

@@ -2,9 +2,8 @@ import { assertDefined, notNull } from "../../../kernel/assert.ts";
 import { second } from "../../../kernel/time.ts";
 import { currentContext } from "../async-context.ts";
 import { type Life, perLife } from "../life.ts";
-import { type HandleRequest, type SocketName, StreamHandle } from "../node-internals.ts";
-import { tcpPortsOf } from "./listener-handle.ts";
-import { errno, fillName, type IpAndPort, routeTo, sourceFor } from "./ports.ts";
+import { BaseHandle, type HandleRequest, type SocketName, StreamHandle } from "../node-internals.ts";
+import { errno, fillName, type IpAndPort, PortTable, routeTo, sourceFor } from "./ports.ts";
 import { ReadBuffer, segmentSize } from "./read-buffer.ts";
 import { type LinkEvents, TcpLink } from "./tcp-link.ts";
 
@@ -18,6 +17,36 @@ const readRandomOf = perLife(({ host }) => host.randomStream.fork("reads"));
 function inContext(request: HandleRequest, ...more: unknown[]): HandleRequest {
   const context = currentContext();
   return { oncomplete: (status) => context.runInAsyncScope(request.oncomplete, request, status, ...more) };
+}
+
+const tcpPortsOf = perLife((life) => new PortTable<ListenerHandle>(life));
+
+/** The handle under a `net.Server`. */
+export class ListenerHandle extends BaseHandle {
+  onconnection: ((status: number, client: StreamHandle) => void) | undefined;
+  readonly #ports: PortTable<ListenerHandle>;
+  #local: IpAndPort;
+
+  constructor(life: Life, local: IpAndPort) {
+    super();
+    this.#ports = tcpPortsOf(life);
+    this.#local = local;
+  }
+
+  listen(): number {
+    const bound = this.#ports.bind(this, this.#local);
+    if (typeof bound === "number") return bound;
+    this.#local = bound;
+    return 0;
+  }
+
+  getsockname(name: SocketName): number {
+    return fillName(name, this.#local);
+  }
+
+  close(): void {
+    this.#ports.unbind(this, this.#local);
+  }
 }
 
 /** The handle under a `net.Socket`. Its public methods have libuv's names, and return its error numbers. */
@@ -55,11 +84,9 @@ export class TcpHandle extends StreamHandle implements LinkEvents {
     const node = routeTo(life, address);
     if (node === undefined) return errno.ENETUNREACH;
     this.#local = { address: sourceFor(life, address), port: this.#local?.port || tcpPortsOf(life).freePort() };
-    [this.#state, this.#remote, this.#connecting] = [
-      "connecting",
-      { address, port },
-      inContext(request, this, request, true, true),
-    ];
+    this.#state = "connecting";
+    this.#remote = { address, port };
+    this.#connecting = inContext(request, this, request, true, true);
     let peer: Life | undefined;
     const isPortOpen = () => {
       peer = life.cluster.lives.get(node);
