@@ -18,16 +18,8 @@ describe.each(["no-retry", "resurrect", "restart", "dedup", "storm", "wall-clock
     "becomes a test that the fix passes, with seed %i",
     async (seed) => {
       const folder = folderWith();
-      const { code } = await hunt(
-        folder,
-        store,
-        "--set",
-        `protocol.options.bug=${bug}`,
-        "--seed",
-        `${seed}`,
-        "--runs",
-        "1000",
-      );
+      const flags = ["--set", `protocol.options.bug=${bug}`, "--seed", `${seed}`, "--runs", "1000"];
+      const { code } = await hunt(folder, store, ...flags);
       expect(code).toBe(1);
       const failuresWith = (...set: string[]) => {
         const scenario = loadScenario(join(folder, "test/bug.yaml"), { set });
@@ -105,17 +97,8 @@ describe("the manual's map", () => {
   test("is held to a budget only if that leaves room for repair", async () => {
     // A healthy run sends 30 writes of 32 bytes to at most five nodes: 4,800 bytes.
     const greeting = buggy.replace("// The fix:", "if (host.life > 1) host.send(1 + (host.id % 2), [], 20_000); //");
-    const within = (max) =>
-      hunt(
-        project(greeting),
-        "map.yaml",
-        "--set",
-        `expect={ bytes.total: { max: ${max} } }`,
-        "--set",
-        "expect.invariants=",
-        "--runs",
-        "16",
-      );
+    const limit = (max) => ["--set", `expect={ bytes.total: { max: ${max} } }`, "--set", "expect.invariants="];
+    const within = (max) => hunt(project(greeting), "map.yaml", ...limit(max), "--runs", "16");
     expect(await within("5 kB")).toMatchObject({ code: 0, out: expect.stringContaining("faults: bytes.total") });
     expect((await within("15 kB")).code).toBe(1);
   });

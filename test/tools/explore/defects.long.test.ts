@@ -1,7 +1,11 @@
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { readFileSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { build } from "rolldown";
+import { expect, test } from "vitest";
+import { folderWith, repository } from "../../cli/support.ts";
 import { isRelease } from "../../tier.ts";
-import { DefectivePrograms } from "./defective-program.ts";
-import { defects } from "./defects.ts";
+import { type Defect, defects } from "./defects.ts";
 import type * as hunting from "./hunt.ts";
 
 /** Random worlds in which each defect is looked for: the first ones, and small ones whose nodes cull, refuse and tighten. */
@@ -31,17 +35,31 @@ const every = isRelease ? 5 : 20;
 const isAsked = ({ name }: { name: string }, index: number) =>
   process.env.DEFECTS === "all" || (index % every === 0 && !crowded.includes(name));
 
-let programs: DefectivePrograms;
-
-beforeAll(() => {
-  programs = new DefectivePrograms();
-});
-afterAll(() => programs.close());
+/** Compiles hunt.ts with a defect in what it imports. Throws when there is not exactly one place to change. */
+async function huntingWith({ file, from, to }: Defect): Promise<typeof hunting> {
+  const path = join(repository, "src", file);
+  const places = readFileSync(path, "utf8").split(from).length - 1;
+  if (places !== 1) throw new Error(`${file} has ${places} places with ${from}`);
+  const { output } = await build({
+    cwd: repository,
+    input: "test/tools/explore/hunt.ts",
+    platform: "node",
+    // Packages, which are the same in all programs.
+    external: /^[^./]/,
+    write: false,
+    output: { codeSplitting: false },
+    logLevel: "silent",
+    plugins: [{ name: "defect", transform: (code, id) => (id === path ? code.replace(from, () => to) : null) }],
+  });
+  const folder = folderWith({ "hunt.mjs": output[0].code });
+  symlinkSync(join(repository, "node_modules"), join(folder, "node_modules"), "junction");
+  return import(pathToFileURL(join(folder, "hunt.mjs")).href);
+}
 
 test.each(defects.filter(({ name }) => !unnoticed.includes(name)).filter(isAsked))(
   "notices in random worlds that $name, and shrinks the world",
   async (defect) => {
-    const { hunt } = await programs.load<typeof hunting>("hunt.ts", defect);
+    const { hunt } = await huntingWith(defect);
     const trophy = await hunt(worlds);
     expect(trophy?.nodes).toBeLessThanOrEqual(5);
     expect(trophy?.faults).toBeLessThanOrEqual(3);

@@ -6,9 +6,6 @@ import { isDefect, randomWorld } from "./random-world.ts";
 
 /** What is left of the first random world in which something goes wrong. */
 export interface Trophy {
-  readonly world: number;
-  /** The invariant, or the error. */
-  readonly shownBy: string;
   readonly nodes: number;
   readonly faults: number;
   /** That it took to make the world smaller. */
@@ -31,7 +28,7 @@ export async function hunt(worlds: readonly number[]): Promise<Trophy | null> {
     const shows = async (scenario: ReturnType<typeof parseScenario>) => failuresOf(scenario).includes(shownBy);
     const { tree, runs } = await shrink(readLayers(source), { shows, read, maxRuns: 100 });
     const { cluster, faults } = completeScenario(tree, read);
-    return { world, shownBy, nodes: cluster.nodes.length, faults: faults.length, runs };
+    return { nodes: cluster.nodes.length, faults: faults.length, runs };
   }
   return null;
 }

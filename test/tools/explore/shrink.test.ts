@@ -3,7 +3,7 @@ import { readLayers } from "../../../src/scenario/layers.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { writeScenario } from "../../../src/scenario/write.ts";
 import { plainValue } from "../../../src/scenario/written.ts";
-import { type Shrunk, shrink } from "../../../src/tools/explore/search/shrink.ts";
+import { shrink } from "../../../src/tools/explore/search/shrink.ts";
 import { formatNeeded } from "../../../src/tools/explore/search/text.ts";
 
 const text = `
@@ -23,9 +23,9 @@ faults:
 
 const read = () => "";
 
-async function smallest(shows: (scenario: Scenario) => boolean, maxRuns = 200): Promise<Shrunk & { text: string }> {
-  const tree = readLayers({ file: "large.yaml", text, read });
-  const shrunk = await shrink(tree, { shows: async (scenario) => shows(scenario), read, maxRuns });
+async function smallest(shows: (scenario: Scenario) => boolean, options = {}, overrides: string[] = []) {
+  const tree = readLayers({ file: "large.yaml", text, read, overrides });
+  const shrunk = await shrink(tree, { shows: async (scenario) => shows(scenario), read, maxRuns: 200, ...options });
   return { ...shrunk, text: writeScenario(shrunk.tree, { comment: [], pathOf: (path) => path }) };
 }
 
@@ -36,8 +36,7 @@ describe("shrinking", () => {
       "workload=[{ key: a, from: 1, size: 1 B }, { key: b, from: 1, size: 1 B }]",
       "expect={ dissemination.t99.p50: { max: 1 s } }",
     ];
-    const tree = readLayers({ file: "large.yaml", text, read, overrides });
-    const shrunk = await shrink(tree, { shows: async () => true, read, maxRuns: 200 });
+    const shrunk = await smallest(() => true, {}, overrides);
     const { protocol, workload } = Object(plainValue(shrunk.tree));
     expect(protocol).toMatchObject({ preset: "cockroach-25.4" });
     // Node 1 publishes by default.
@@ -46,8 +45,7 @@ describe("shrinking", () => {
   });
 
   test.each(["ring", "torus"])("keeps the topology %s", { tags: "slow" }, async (overlay) => {
-    const tree = readLayers({ file: "large.yaml", text, read, overrides: [`cluster.overlay=${overlay}`] });
-    const shrunk = await shrink(tree, { shows: async () => true, read, maxRuns: 200 });
+    const shrunk = await smallest(() => true, {}, [`cluster.overlay=${overlay}`]);
     expect(plainValue(shrunk.tree)).toMatchObject({ cluster: { overlay } });
     expect(plainValue(shrunk.tree)).not.toHaveProperty("faults");
   });
@@ -64,12 +62,7 @@ describe("shrinking", () => {
       faults: [ { crash: 1, at: 8 s, restart: 3 s } ]
       "
     `);
-    expect(needed).toMatchInlineSnapshot(`
-      [
-        "network.loss",
-        "faults.0",
-      ]
-    `);
+    expect(needed).toEqual(["network.loss", "faults.0"]);
     expect(isMinimal).toBe(true);
     expect(runs).toBeLessThan(60);
   });
@@ -109,13 +102,11 @@ describe("shrinking", () => {
   });
 
   test("does not shorten a run in which something never happens", { tags: "slow" }, async () => {
-    const tree = readLayers({ file: "large.yaml", text, read });
-    const { tree: smaller } = await shrink(tree, { shows: async () => true, read, maxRuns: 200, keepsDuration: true });
-    expect(writeScenario(smaller, { comment: [], pathOf: (path) => path })).toContain("duration: 90 s\n");
+    expect((await smallest(() => true, { keepsDuration: true })).text).toContain("duration: 90 s\n");
   });
 
   test("reports when the run limit was reached", { tags: "slow" }, async () => {
-    const { isMinimal, runs } = await smallest(({ cluster }) => cluster.nodes.length > 5, 4);
+    const { isMinimal, runs } = await smallest(({ cluster }) => cluster.nodes.length > 5, { maxRuns: 4 });
     expect({ isMinimal, runs }).toEqual({ isMinimal: false, runs: 4 });
   });
 });

@@ -39,35 +39,27 @@ const traceType = protobuf
     message TrackEvent { optional int32 type = 9; optional uint64 track_uuid = 11; repeated fixed64 terminating_flow_ids = 48; }`)
   .root.lookupType("Trace");
 
-async function exported(...files: string[]) {
-  return exportedWith([], ...files);
-}
+const exported = (...files: string[]) => exportedWith([], ...files);
 
-async function exportedWith(settings: readonly string[], ...files: string[]) {
+async function exportedWith(options: readonly string[], ...files: string[]) {
   const folder = folderWith({ "six.yaml": scenario });
-  const options = [...settings.flatMap((set) => ["--set", set]), ...files.flatMap((file) => ["--export", file])];
-  const args = ["run", "six.yaml", "--json", "--quiet", ...options];
+  const args = ["run", "six.yaml", "--json", "--quiet", ...options, ...files.flatMap((file) => ["--export", file])];
   const { code, out, err } = await gossipsim(folder, args);
   expect({ code, err }).toEqual({ code: 0, err: "" });
-  const { metrics, fingerprint, measurements } = JSON.parse(out).runs[0];
-  return {
-    folder,
-    metrics,
-    fingerprint,
-    measurements,
-    read: (file: string) => readFileSync(join(folder, file), "utf8"),
-  };
+  const bytes = (file: string) => readFileSync(join(folder, file));
+  const read = (file: string) => bytes(file).toString();
+  return { ...JSON.parse(out).runs[0], folder, bytes, read };
 }
 
-describe("run --export", () => {
-  test("events.jsonl has every event, follows its schema, and adds up to the bytes in the report", {
-    tags: "slow",
-  }, async () => {
+function linesOf(text: string) {
+  const lines = text.trimEnd().split("\n");
+  return lines.map((line) => JSON.parse(line));
+}
+
+describe("run --export", { tags: "slow" }, () => {
+  test("events.jsonl has every event, follows its schema, and adds up to the bytes in the report", async () => {
     const { read, metrics } = await exported("events.jsonl");
-    const events = read("events.jsonl")
-      .trimEnd()
-      .split("\n")
-      .map((line) => JSON.parse(line));
+    const events = linesOf(read("events.jsonl"));
     const { out } = await gossipsim(".", ["schema", "--events"]);
     const validate = new Ajv2020().compile(JSON.parse(out));
     for (const event of events) expect(validate(event), JSON.stringify(event)).toBe(true);
@@ -80,12 +72,9 @@ describe("run --export", () => {
     expect(events.at(-1)).toEqual({ time: 4e9, event: "ended" });
   });
 
-  test("events.parquet has the same as a table", { tags: "slow" }, async () => {
+  test("events.parquet has the same as a table", async () => {
     const { folder, read } = await exported("events.jsonl", "events.parquet");
-    const events = read("events.jsonl")
-      .trimEnd()
-      .split("\n")
-      .map((line) => JSON.parse(line));
+    const events = linesOf(read("events.jsonl"));
     const rows = await parquetRows(join(folder, "events.parquet"));
     const present = rows.map(({ time_ns: time, ...row }) => ({
       time,
@@ -94,7 +83,7 @@ describe("run --export", () => {
     expect(present).toEqual(events);
   });
 
-  test("the overlay has the connections of the report, and escapes all names", { tags: "slow" }, async () => {
+  test("the overlay has the connections of the report, and escapes all names", async () => {
     const { read, measurements } = await exported("overlay.graphml", "overlay.dot");
     const { edges } = measurements.connections.overlay;
     const graphml = read("overlay.graphml");
@@ -106,7 +95,7 @@ describe("run --export", () => {
     expect(read("overlay.dot")).toContain('label = "\\"us\\" <&>"');
   });
 
-  test("metrics.om ends with the totals of the report", { tags: "slow" }, async () => {
+  test("metrics.om ends with the totals of the report", async () => {
     const { read, metrics } = await exported("metrics.om");
     const text = read("metrics.om");
     const last = (name: string) =>
@@ -120,7 +109,7 @@ describe("run --export", () => {
     expect(text.endsWith("\n# EOF\n")).toBe(true);
   });
 
-  test.skipIf(lacksTool("promtool"))("OpenMetrics that promtool imports", { tags: "slow" }, async () => {
+  test.skipIf(lacksTool("promtool"))("OpenMetrics that promtool imports", async () => {
     const { folder } = await exported("metrics.om");
     const blocks = execFileSync("promtool", ["tsdb", "create-blocks-from", "openmetrics", "metrics.om", "data"], {
       cwd: folder,
@@ -128,7 +117,7 @@ describe("run --export", () => {
     expect(blocks.toString()).toContain("BLOCK ULID");
   });
 
-  const busy = ["host.cores=2", "host.processing.message=2ms"];
+  const busy = ["--set", "host.cores=2", "--set", "host.processing.message=2ms"];
   const eventsOf = (bytes: Buffer) =>
     traceType
       .decode(bytes)
@@ -149,33 +138,25 @@ describe("run --export", () => {
     return open.size;
   }
 
-  test("the Perfetto trace has further tracks for work on several cores, and whole slices in a window", {
-    tags: "slow",
-  }, async () => {
-    const { folder } = await exportedWith(busy, "a.perfetto-trace");
-    const events = eventsOf(readFileSync(join(folder, "a.perfetto-trace")));
+  test("the Perfetto trace has further tracks for work on several cores, and whole slices in a window", async () => {
+    const { bytes } = await exportedWith(busy, "a.perfetto-trace");
+    const events = eventsOf(bytes("a.perfetto-trace"));
     expect(expectOneSliceAtATime(events)).toBeGreaterThan(6);
     const begins = events.filter(({ type }: TrackEvent) => type === 1);
     const window = `${begins[5].time + 1000}ns-${begins.at(-5).time + 1000}ns`;
-    const options = [...busy.flatMap((set) => ["--set", set]), "--export", "b.perfetto-trace", "--window", window];
-    expect((await gossipsim(folder, ["run", "six.yaml", "--json", "--quiet", ...options])).code).toBe(0);
-    expect(expectOneSliceAtATime(eventsOf(readFileSync(join(folder, "b.perfetto-trace"))))).toBeGreaterThan(6);
+    const part = await exportedWith([...busy, "--window", window], "b.perfetto-trace");
+    expect(expectOneSliceAtATime(eventsOf(part.bytes("b.perfetto-trace")))).toBeGreaterThan(6);
   });
 
-  test("the Perfetto trace has a track for each node, and an arrow for each delivered message", {
-    tags: "slow",
-  }, async () => {
-    const { folder } = await exported("a.perfetto-trace", "a.jsonl");
-    const bytes = readFileSync(join(folder, "a.perfetto-trace"));
-    const events = eventsOf(bytes);
-    const received = readFileSync(join(folder, "a.jsonl"), "utf8").match(/"event":"received"/g)?.length;
-    expect(events.filter(({ terminatingFlowIds }: TrackEvent) => terminatingFlowIds?.length === 1)).toHaveLength(
-      received ?? 0,
-    );
+  test("the Perfetto trace has a track for each node, and an arrow for each delivered message", async () => {
+    const { bytes, read } = await exported("a.perfetto-trace", "a.jsonl");
+    const events = eventsOf(bytes("a.perfetto-trace"));
+    const arrows = events.filter(({ terminatingFlowIds }: TrackEvent) => terminatingFlowIds?.length === 1);
+    expect(arrows).toHaveLength(read("a.jsonl").match(/"event":"received"/g)?.length ?? 0);
     expect(expectOneSliceAtATime(events)).toBe(6);
   });
 
-  test("the packet capture has the bytes on the wire, with readable gossip messages", { tags: "slow" }, async () => {
+  test("the packet capture has the bytes on the wire, with readable gossip messages", async () => {
     const { folder, metrics, fingerprint } = await exported("a.pcapng");
     expect((await exported()).fingerprint).toBe(fingerprint);
     const packets = [...packetsIn(readFileSync(join(folder, "a.pcapng")))];
@@ -186,15 +167,15 @@ describe("run --export", () => {
     expect(imported).toMatchObject({ code: 0, out: expect.stringMatching(/^6 nodes, /) });
   });
 
-  test("so it has with losses, where acknowledgements are repeated", { tags: "slow" }, async () => {
-    const settings = ["duration=60s", "network.loss=5%"];
+  test("so it has with losses, where acknowledgements are repeated", async () => {
+    const settings = ["--set", "duration=60s", "--set", "network.loss=5%"];
     const { folder, metrics, fingerprint } = await exportedWith(settings, "a.pcapng");
     expect((await exportedWith(settings)).fingerprint).toBe(fingerprint);
     const packets = [...packetsIn(readFileSync(join(folder, "a.pcapng")))];
     expect(packets.reduce((sum, { data }) => sum + data.length, 0)).toBe(metrics["bytes.wire"]);
   });
 
-  test.skipIf(lacksTool("tshark"))("which tshark dissects down to the fields of proto/", { tags: "slow" }, async () => {
+  test.skipIf(lacksTool("tshark"))("which tshark dissects down to the fields of proto/", async () => {
     const { folder, metrics } = await exported("a.pcapng");
     const [, command = ""] =
       /^```sh\n(tshark [\s\S]*?)^```$/m.exec(readFileSync(join(repository, "docs/commands.md"), "utf8")) ?? [];
@@ -216,24 +197,18 @@ describe("run --export", () => {
     expect(text).toContain("Field(1): key = load:4 (string)");
   });
 
-  test("can be limited to some nodes and keys", { tags: "slow" }, async () => {
-    const folder = folderWith({ "six.yaml": scenario });
-    const about = async (file: string, ...args: string[]) => {
-      const { code, err } = await gossipsim(folder, ["run", "six.yaml", "--json", "-q", "--export", file, ...args]);
-      expect({ code, err }).toEqual({ code: 0, err: "" });
-      return readFileSync(join(folder, file));
-    };
-    const lines = (await about("a.jsonl", "--nodes", "3", "--keys", "load:*,node:2")).toString().trimEnd().split("\n");
-    const events = lines.map((line) => JSON.parse(line)).filter(({ node }) => node !== undefined);
+  test("can be limited to some nodes and keys", async () => {
+    const { read } = await exportedWith(["--nodes", "3", "--keys", "load:*,node:2"], "a.jsonl");
+    const events = linesOf(read("a.jsonl")).filter(({ node }) => node !== undefined);
     expect(events.length).toBeGreaterThan(10);
     expect(events.every(({ node, from, to }) => [node, from, to].includes(3))).toBe(true);
     expect(events.every(({ key = "load:1" }) => /^load:|^node:2$/.test(key))).toBe(true);
-    const gossip = gossipIn(await about("a.pcapng", "--nodes", "3"));
+    const gossip = gossipIn((await exportedWith(["--nodes", "3"], "a.pcapng")).bytes("a.pcapng"));
     expect(gossip.length).toBeGreaterThan(0);
     expect(gossip.every(({ client, server }) => client.id === 3 || server === 3)).toBe(true);
   });
 
-  test("docs/grafana-dashboard.json uses only existing metrics", { tags: "slow" }, async () => {
+  test("docs/grafana-dashboard.json uses only existing metrics", async () => {
     const { read } = await exported("metrics.om");
     const dashboard = readFileSync(join(repository, "docs/grafana-dashboard.json"), "utf8");
     const shown = [...new Set(dashboard.match(/gossipsim_\w+/g))];
@@ -241,42 +216,35 @@ describe("run --export", () => {
     for (const name of shown) expect(read("metrics.om")).toMatch(new RegExp(`^${name}[ {]`, "m"));
   });
 
-  test("does not influence the run, and covers the requested window", { tags: "slow" }, async () => {
+  test("does not influence the run, and covers the requested window", async () => {
     const { fingerprint } = await exported();
     expect((await exported("a.jsonl", "a.om", "a.dot")).fingerprint).toBe(fingerprint);
-    const folder = folderWith({ "six.yaml": scenario });
-    await gossipsim(folder, ["run", "six.yaml", "--json", "--export", "a.jsonl", "--window", "1s-1500ms"]);
-    const times = readFileSync(join(folder, "a.jsonl"), "utf8")
-      .trimEnd()
-      .split("\n")
-      .map((line) => JSON.parse(line).time);
+    const { read } = await exportedWith(["--window", "1s-1500ms"], "a.jsonl");
+    const times = linesOf(read("a.jsonl")).map(({ time }) => time);
     expect(Math.min(...times)).toBeGreaterThanOrEqual(1e9);
     expect(Math.max(...times)).toBeLessThan(1.5e9);
   });
 
   test.each([
     [
-      ["--export", "events.csv"],
+      "--export events.csv",
       '--export: expected a file that ends with one of .jsonl, .parquet, .pcapng, .om, .perfetto-trace, .graphml, .dot, found "events.csv"',
     ],
-    [["--window", "1s-2s"], "--window goes with --export"],
-    [["--export", "a.jsonl", "--nodes", "7"], "--nodes: the scenario has nodes 1 to 6, found 7"],
+    ["--window 1s-2s", "--window goes with --export"],
+    ["--export a.jsonl --nodes 7", "--nodes: the scenario has nodes 1 to 6, found 7"],
+    ["--export a.jsonl --keys lod:*", '--keys: no key of this scenario fits "lod:*"; did you mean "load:*"?'],
+    ["--export a.om --keys load:*", "--keys goes with .jsonl, .parquet, .perfetto-trace, found a.om"],
+    ["--export a.dot --window 2s", '--window: expected two times such as 5s-10s, found "2s"'],
+    ["--export a.dot --window 9s-10s", "--window: the run ends at 4 s, before it begins"],
+    ["--export six.yaml/a.dot", "cannot write to six.yaml/a.dot"],
+    ["six.yaml --export a.dot", "both named"],
     [
-      ["--export", "a.jsonl", "--keys", "lod:*"],
-      '--keys: no key of this scenario fits "lod:*"; did you mean "load:*"?',
-    ],
-    [["--export", "a.om", "--keys", "load:*"], "--keys goes with .jsonl, .parquet, .perfetto-trace, found a.om"],
-    [["--export", "a.dot", "--window", "2s"], '--window: expected two times such as 5s-10s, found "2s"'],
-    [["--export", "a.dot", "--window", "9s-10s"], "--window: the run ends at 4 s, before it begins"],
-    [["--export", "six.yaml/a.dot"], "cannot write to six.yaml/a.dot"],
-    [["six.yaml", "--export", "a.dot"], "both named"],
-    [
-      ["--export", "a.pcapng", "--set", "network.transport=grpc-tls"],
+      "--export a.pcapng --set network.transport=grpc-tls",
       "--export a.pcapng: a packet capture needs network.transport: grpc, with all its parts",
     ],
-  ])("%j is a mistake", { tags: "slow" }, async (more, message) => {
+  ])("%j is a mistake", async (more, message) => {
     const folder = folderWith({ "six.yaml": scenario });
-    const { code, out, err } = await gossipsim(folder, ["run", "six.yaml", ...more]);
+    const { code, out, err } = await gossipsim(folder, ["run", "six.yaml", ...more.split(" ")]);
     expect({ code, out }).toEqual({ code: 2, out: "" });
     expect(err).toContain(message);
     expect(readdirSync(folder)).toEqual(["six.yaml"]);

@@ -7,11 +7,7 @@ import { readBundle } from "../../../src/tools/import/bundle.ts";
 import { openZip } from "../../../src/tools/import/zip-file.ts";
 import { folderWith } from "../../cli/support.ts";
 
-async function all(named: string, cwd: string) {
-  const found = [];
-  for await (const part of readBundle(named, { cwd })) found.push(part);
-  return found;
-}
+const all = (named: string, cwd: string) => Array.fromAsync(readBundle(named, { cwd }));
 
 async function parts(files: Readonly<Record<string, string | Uint8Array>>, named: string): Promise<string[]> {
   return (await all(named, folderWith(files))).map((part) =>

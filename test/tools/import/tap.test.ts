@@ -1,6 +1,10 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import type { Info } from "../../../src/gossip/info.ts";
+import { epoch, never } from "../../../src/gossip/stamp.ts";
+import { encodeValue } from "../../../src/gossip/wire/checksum.ts";
+import { TapRecorder } from "../../../src/tools/import/tap/run-tap.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";
 import { addressOf, runNode } from "../../node/grpc/node-process.ts";
 import { until } from "../../node/grpc/support.ts";
@@ -54,30 +58,15 @@ test("a tap turns a cluster into a scenario and a recording of its infos, withou
   expect(tap.err()).toContain("run the scenario with: npx gossipsim run prod/scenario.yaml");
   expect(readFileSync(join(folder, "prod/summary.txt"), "utf8")).toMatch(/^2 nodes, \d+ infos, 1 connection$/m);
 
-  const run = await gossipsim(folder, [
-    "run",
-    "prod/scenario.yaml",
-    "--set",
-    "duration=5 s",
-    "--no-charts",
-    "--no-html",
-    "--verbose",
-  ]);
+  const briefly = ["run", "prod/scenario.yaml", "--set", "duration=5 s", "--no-charts", "--no-html"];
+  const run = await gossipsim(folder, [...briefly, "--verbose"]);
   expect(run).toMatchObject({ code: 0, out: expect.stringMatching(/\n +start-up +\d/) });
   const scenario = readFileSync(join(folder, "prod/scenario.yaml"), "utf8");
-  const replay = [
-    "--set",
-    "workload=[{ replay: prod/trace.csv }]",
-    "--set",
-    "duration=5 s",
-    "--no-charts",
-    "--no-html",
-  ];
   expect(scenario).toContain("#   - replay: trace.csv");
   expect(readFileSync(join(folder, "prod/trace.csv"), "utf8")).toMatch(
     /^time_ns,node,key,size_bytes,ttl_ns\n(?:\d+,\d+,[^,]+,\d+,\d*\n)+$/,
   );
-  expect((await gossipsim(folder, ["run", "prod/scenario.yaml", ...replay])).code).toBe(0);
+  expect((await gossipsim(folder, [...briefly, "--set", "workload=[{ replay: prod/trace.csv }]"])).code).toBe(0);
 
   const again = runTap(folder, address, "--out", "prod", "--json", "--force");
   await until(() => again.heard().some(({ key }) => key === "store:2"));
@@ -109,4 +98,27 @@ test("writes nothing if no node responds", async () => {
   expect(code).toBe(2);
   expect(err).toContain("gossipsim: 127.0.0.1:1: heard nothing (connect ECONNREFUSED 127.0.0.1:1)");
   expect(existsSync(join(folder, "cluster"))).toBe(false);
+});
+
+const info = (key: string, originStamp: number) =>
+  ({
+    key,
+    value: { bytes: encodeValue(key, new Uint8Array(1)), time: originStamp },
+    originStamp,
+    ttlStamp: never,
+    nodeId: 1,
+    peerId: 1,
+    hops: 1,
+  }) as Info;
+
+test("a tap notes when each version arrives, and how long the new ones took", () => {
+  let printed = "";
+  const recorder = new TapRecorder((text) => {
+    printed += text;
+  });
+  recorder.add([info("old", 0)], true, epoch + 9_000_000_000n);
+  expect(recorder.delayText()).toBe("");
+  recorder.add([info("a", 9.99e9), info("b", 9.98e9), info("c", 9.9e9)], false, epoch + 10_000_000_000n);
+  expect(JSON.parse(printed.split("\n")[1]!)).toMatchObject({ key: "a", arrivalStamp: `${epoch + 10_000_000_000n}` });
+  expect(recorder.delayText()).toContain("median 20 ms, p99 100 ms (3 updates");
 });

@@ -89,12 +89,8 @@ describe("timers", () => {
     const aborted = (signal) =>
       timers.setTimeout(1e5, 0, { signal }).catch(({ name, code, cause }) => [name, code, cause.name]);
     const value = await timers.setTimeout(1, "value", { signal });
-    return [
-      value,
-      getEventListeners(signal, "abort").length,
-      await aborted(early),
-      await aborted(AbortSignal.timeout(1)),
-    ];
+    const listeners = getEventListeners(signal, "abort").length;
+    return [value, listeners, await aborted(early), await aborted(AbortSignal.timeout(1))];
   });
 
   asInNode("a store follows timers, and does not leak into older ones", async () => {
@@ -212,12 +208,9 @@ describe("performance", () => {
   asInNode("marks and measures are selected, sorted and cleared", async () => {
     const list = (entries) =>
       entries.filter(({ name }) => name.length === 1).map((one) => [one.name, one.startTime, one.duration, one.detail]);
-    for (const [name, startTime] of [
-      ["a", 1],
-      ["b", 9],
-      ["a", 3],
-    ])
-      performance.mark(name, { startTime });
+    performance.mark("a", { startTime: 1 });
+    performance.mark("b", { startTime: 9 });
+    performance.mark("a", { startTime: 3 });
     performance.measure("a", { start: 4, duration: 2, detail: "d" });
     performance.measure("c", { end: "b", duration: 1 });
     const seen = [
@@ -242,13 +235,8 @@ describe("performance", () => {
       performance.mark("a");
       await sleep(7);
       const [since, all] = [performance.measure("b", "a"), performance.measure("c")];
-      return [
-        since.duration,
-        all.duration - performance.now(),
-        performance.getEntries().length,
-        delay.enable(),
-        delay.disable(),
-      ];
+      const { length } = performance.getEntries();
+      return [since.duration, all.duration - performance.now(), length, delay.enable(), delay.disable()];
     };
     expect(await onNode(measure)).toEqual([expect.closeTo(7), 0, 3, true, true]);
   });
@@ -342,15 +330,8 @@ describe("files", () => {
     for await (const line of reader.readLines({ start: 1 })) lines.push(line);
     await unused[Symbol.asyncDispose]();
     const blob = await fs.openAsBlob(path, { type: "a/b" });
-    return [
-      lines,
-      writer.fd,
-      unused.fd,
-      await unused.close(),
-      await text(fs.createReadStream(path)),
-      blob.size,
-      blob.type,
-    ];
+    const handles = [writer.fd, unused.fd, await unused.close()];
+    return [lines, handles, await text(fs.createReadStream(path)), blob.size, blob.type];
   });
 
   asInNode("copying and listing folders", async (host) => {
@@ -446,17 +427,11 @@ describe("shared state", () => {
   test("the global object describes permanent and absent properties", async () => {
     const describeAll = () => {
       const own = Object.defineProperty(ownGlobal(), "fixed", { value: 1 });
-      return [
-        String(own),
-        ...["Infinity", "fixed", "absent"].map((name) => Object.getOwnPropertyDescriptor(own, name)),
-      ];
+      const descriptors = ["Infinity", "fixed", "absent"].map((name) => Object.getOwnPropertyDescriptor(own, name));
+      return [String(own), descriptors];
     };
-    expect(await onNode(describeAll)).toMatchObject([
-      "[object global]",
-      { value: Infinity },
-      { configurable: false },
-      undefined,
-    ]);
+    const expected = [{ value: Infinity }, { configurable: false }, undefined];
+    expect(await onNode(describeAll)).toMatchObject(["[object global]", expected]);
   });
 
   test("a diagnostics channel reaches the subscribers of the publishing node", async () => {
@@ -465,10 +440,8 @@ describe("shared state", () => {
     for (const id of [1, 2]) await sim.run(id, () => channel.subscribe(subscriber));
     await sim.run(1, () => [channel.publish("a"), channel.unsubscribe(subscriber), channel.publish("b")]);
     await sim.run(2, () => channel.publish("c"));
-    expect([heard, await onNode(() => outcomeOf(() => channel.subscribe(1)))]).toEqual([
-      ["a", "c"],
-      "ERR_INVALID_ARG_TYPE",
-    ]);
+    expect(heard).toEqual(["a", "c"]);
+    expect(await onNode(() => outcomeOf(() => channel.subscribe(1)))).toBe("ERR_INVALID_ARG_TYPE");
   });
 
   asInNode("a broadcast channel, and a weak reference", async () => {

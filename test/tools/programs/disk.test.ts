@@ -23,10 +23,8 @@ test("only paths and descriptors on the node's own disk are writable", () => {
 
 test("a file handle answers as Node's does", async () => {
   const [{ life, settled }, folder] = [loneLife(), folderWith()];
-  const [real, ours] = [
-    await fs.promises.open(`${folder}/a`, "w+"),
-    new VirtualFileHandle(life, fs.openSync(`${folder}/b`, "w+")),
-  ];
+  const real = await fs.promises.open(`${folder}/a`, "w+");
+  const ours = new VirtualFileHandle(life, fs.openSync(`${folder}/b`, "w+"));
   for (const use of [
     (file) => file.write("hello", 0),
     (file) => file.writev([Buffer.from("!")], 5),
@@ -49,9 +47,7 @@ test.each([
 test("a directory is read in sorted order", async () => {
   const { life, settled } = loneLife();
   const directory = openDirectory(life, folderWith({ b: "", a: "" }));
-  expect([directory.readSync().name, (await settled(directory.read())).name, directory.readSync()]).toEqual([
-    "a",
-    "b",
-    null,
-  ]);
+  expect(directory.readSync().name).toBe("a");
+  expect((await settled(directory.read())).name).toBe("b");
+  expect(directory.readSync()).toBeNull();
 });

@@ -17,25 +17,15 @@ test.each([
   [2560, "127.1.10.0"],
   [655_875, "127.11.2.3"],
 ])("node %d has %s", (id, ip) => {
-  expect([
-    ipOfNode(id),
-    nodeInText(`/ip4/${ip}/tcp`, id),
-    nodeInText(`node-${id}:1`, id),
-    nodeInText(ip, id - 1),
-  ]).toEqual([ip, id, id, undefined]);
+  expect(ipOfNode(id)).toBe(ip);
+  expect([nodeInText(`/ip4/${ip}/tcp`, id), nodeInText(`node-${id}:1`, id)]).toEqual([id, id]);
+  expect(nodeInText(ip, id - 1)).toBeUndefined();
 });
 
 test("local and wildcard addresses lead to the node itself", () => {
   const { life } = loneLife();
-  expect(["127.0.0.9", "::1", "::", "0.0.0.0", peer, "127.1.0.0", ""].map((ip) => routeTo(life, ip))).toEqual([
-    1,
-    1,
-    1,
-    1,
-    2,
-    undefined,
-    undefined,
-  ]);
+  expect(["127.0.0.9", "::1", "::", "0.0.0.0"].map((ip) => routeTo(life, ip))).toEqual([1, 1, 1, 1]);
+  expect([peer, "127.1.0.0", ""].map((ip) => routeTo(life, ip))).toEqual([2, undefined, undefined]);
   expect([sourceFor(life, "::1"), sourceFor(life, peer)]).toEqual(["::1", own]);
 });
 
@@ -79,11 +69,8 @@ test.each([
   const [unread, data] = [new ReadBuffer(), Buffer.alloc(3000, "abcdefg")];
   for (const start of [0, 1000, 2000]) unread.push(data.subarray(start, start + 1000), hasPiledUp);
   const reads = lengths.map(() => unread.take(limit, { below }));
-  expect([reads.map(({ length }) => length), Buffer.concat(reads).equals(data), unread.length]).toEqual([
-    lengths,
-    true,
-    0,
-  ]);
+  expect(reads.map(({ length }) => length)).toEqual(lengths);
+  expect([Buffer.concat(reads).equals(data), unread.length]).toEqual([true, 0]);
 });
 
 test("a TCP handle gives libuv's error in each state", () => {
@@ -91,27 +78,13 @@ test("a TCP handle gives libuv's error in each state", () => {
   const request = { oncomplete: (status) => statuses.push(status) };
   const tryToSend = () => [handle.write(request, Buffer.of()), handle.shutdown(request)];
   const dial = (ip) => handle.connect(request, ip, 1);
-  expect([handle.getpeername({}), handle.bind(peer), handle.bind(own)]).toEqual([
-    errno.ENOTCONN,
-    errno.EADDRNOTAVAIL,
-    0,
-  ]);
-  expect([dial(nobody), dial(peer), dial(peer), ...tryToSend()]).toEqual([
-    errno.ENETUNREACH,
-    0,
-    errno.EALREADY,
-    errno.EPIPE,
-    errno.ENOTCONN,
-  ]);
+  expect(handle.getpeername({})).toBe(errno.ENOTCONN);
+  expect([handle.bind(peer), handle.bind(own)]).toEqual([errno.EADDRNOTAVAIL, 0]);
+  expect([dial(nobody), dial(peer), dial(peer)]).toEqual([errno.ENETUNREACH, 0, errno.EALREADY]);
+  expect(tryToSend()).toEqual([errno.EPIPE, errno.ENOTCONN]);
   handle.onOpen();
-  expect([statuses, dial(peer), ...tryToSend(), ...tryToSend()]).toEqual([
-    [0],
-    errno.EISCONN,
-    0,
-    0,
-    errno.EPIPE,
-    errno.ENOTCONN,
-  ]);
+  expect([statuses, dial(peer), ...tryToSend()]).toEqual([[0], errno.EISCONN, 0, 0]);
+  expect([statuses, ...tryToSend()]).toEqual([[0], errno.EPIPE, errno.ENOTCONN]);
 });
 
 test.each([
@@ -154,20 +127,12 @@ test("a connected UDP handle hears only its peer, and a closed one frees its por
   const receiveAll = () =>
     [at("::1"), at("::1", 2), at(own)].map((from, index) => handle.receive({ from, data: Buffer.of(index) }));
   handle.bind(own, 1, 0);
-  expect([handle.connect(nobody, 1), handle.connect("::1", 1), handle.getpeername(name), name.family]).toEqual([
-    errno.ENETUNREACH,
-    0,
-    0,
-    "IPv6",
-  ]);
+  expect([handle.connect(nobody, 1), handle.connect("::1", 1)]).toEqual([errno.ENETUNREACH, 0]);
+  expect([handle.getpeername(name), name.family]).toEqual([0, "IPv6"]);
   receiveAll();
   handle.disconnect();
   receiveAll();
   handle.close();
-  expect([heard, udpPortsOf(life).find(at(own)), handle.getSendQueueSize(), handle.bufferSize()]).toEqual([
-    [0, 0, 1, 2],
-    undefined,
-    0,
-    208 * 1024,
-  ]);
+  expect([heard, udpPortsOf(life).find(at(own))]).toEqual([[0, 0, 1, 2], undefined]);
+  expect([handle.getSendQueueSize(), handle.bufferSize()]).toEqual([0, 208 * 1024]);
 });

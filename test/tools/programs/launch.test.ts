@@ -71,12 +71,8 @@ test("a step wakes the thread, keeps the process alive meanwhile, and restores e
   const stepper = programStepper({ scenario });
   const [step, [worker]] = [stepper.step("requests"), workers];
   const { port, posted } = worker.programOrder;
-  expect([threads.receiveMessageOnPort(port).message.value, ...posted, worker.state, worker.transferList]).toEqual([
-    "requests",
-    1,
-    "awaited",
-    [port],
-  ]);
+  expect(threads.receiveMessageOnPort(port).message.value).toBe("requests");
+  expect([...posted, worker.state, worker.transferList]).toEqual([1, "awaited", [port]]);
   await worker.post({ value: pack({ outcomes: [{ value: 1 }, { error: sendableError(new RangeError("a")) }] }) });
   expect([(await step).outcomes, worker.state]).toEqual([[{ value: 1 }, { error: new RangeError("a") }], "idle"]);
   expect(() => stepper.accept({ kind: "call", method: "m", values: [() => {}] })).toThrow(/^m: .*no functions/);
@@ -90,12 +86,8 @@ test("a copy keeps Buffers apart from plain bytes, at any depth", () => {
   const value = { plain: Uint8Array.of(1), none: null, map: new Map([[Buffer.of(2), new Set([[Buffer.of(3)]])]]) };
   const copy = cloneForCall("m", Object.assign(value, { value }));
   const [[key, [[member]]]] = copy.value.map;
-  expect([copy.plain, key, member, cloneForCall("m", Buffer.of(4))].map(Buffer.isBuffer)).toEqual([
-    false,
-    true,
-    true,
-    true,
-  ]);
+  expect(Buffer.isBuffer(copy.plain)).toBe(false);
+  expect([key, member, cloneForCall("m", Buffer.of(4))].map(Buffer.isBuffer)).toEqual([true, true, true]);
 });
 
 test("a sent error keeps its name and an inherited code, and may be text or its own cause", () => {

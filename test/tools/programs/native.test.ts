@@ -88,12 +88,8 @@ test("a session is found by its id, and its ticket's length ignores the random a
   cache.add({ session });
   const offered = (before, after) =>
     cache.offeredIn(Buffer.concat([Buffer.alloc(before), id, Buffer.alloc(after)]))?.session;
-  expect([offered(44, 99), offered(99, 39), offered(99, 55), offered(99, 99)]).toEqual([
-    session,
-    session,
-    session,
-    undefined,
-  ]);
+  expect([offered(44, 99), offered(99, 39), offered(99, 55)]).toEqual([session, session, session]);
+  expect(offered(99, 99)).toBeUndefined();
 });
 
 test("only a record that may hold a signature up to 7 bytes short is padded", () => {
@@ -102,9 +98,8 @@ test("only a record that may hold a signature up to 7 bytes short is padded", ()
   expect([64, 65, 71, 72, 73].map((signature) => added(record(23, 25 + signature)))).toEqual([0, 7, 1, 0, 0]);
   const [verify, exchange] = [record(22, 8 + 70, 15), record(22, 12 + 32 + 69, 12, 0, 0, 0, 3, 0, 29, 32)];
   expect([added(verify), added(exchange), added(record(22, 80, 11), record(22, 78, 11))]).toEqual([2, 3, 0]);
-  expect([added(record(20, 1), verify, exchange), added(verify.slice(0, -1)), added(verify, [22, 3])]).toEqual([
-    0, 0, 2,
-  ]);
+  expect(added(record(20, 1), verify, exchange)).toBe(0);
+  expect([added(verify.slice(0, -1)), added(verify, [22, 3])]).toEqual([0, 2]);
 });
 
 test("a ticket is 64 bytes and the padded session, in place of an id of 32; TLS 1.3 issues two", () => {

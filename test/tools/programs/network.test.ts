@@ -41,10 +41,8 @@ async function connected(options: object = {}, setup: object = {}) {
       .on("end", () => link.log.push(`${name} end`))
       .on("error", ({ code }) => link.log.push(`${name} ${code}`));
   };
-  await link.sim.run(
-    1,
-    () => void net.createServer({ allowHalfOpen: true, pauseOnConnect: true }, keep("server")).listen(80),
-  );
+  const listen = () => void net.createServer({ allowHalfOpen: true, pauseOnConnect: true }, keep("server")).listen(80);
+  await link.sim.run(1, listen);
   await link.sim.run(2, () => keep("client")(net.connect({ port: 80, host: "node-1", ...options })));
   await link.sim.advance("100 ms");
   /** Runs the code on a node, and lets its effects arrive. */
@@ -93,12 +91,8 @@ describe("TCP", () => {
 
   test("both ends know their addresses", async () => {
     const { client, server } = await connected({ localPort: 99 });
-    expect([client.address(), server.remoteAddress, server.remotePort, server.localAddress]).toEqual([
-      { address: "127.1.0.2", family: "IPv4", port: 99 },
-      "127.1.0.2",
-      99,
-      "127.1.0.1",
-    ]);
+    expect(client.address()).toEqual({ address: "127.1.0.2", family: "IPv4", port: 99 });
+    expect([server.remoteAddress, server.remotePort, server.localAddress]).toEqual(["127.1.0.2", 99, "127.1.0.1"]);
   });
 
   test.each([
@@ -286,19 +280,15 @@ describe("DNS", () => {
     async (name, address) => {
       const found = address ? [{ address, family: 4 }, [{ address, family: 4 }]] : ["ENOTFOUND", "ENOTFOUND"];
       const both = (lookup) => [outcomeOf(() => lookup(name)), outcomeOf(() => lookup(name, { all: true }))];
-      expect(await onNode(() => Promise.all([promisify(dns.lookup), dns.promises.lookup].flatMap(both)))).toEqual([
-        ...found,
-        ...found,
-      ]);
+      const outcomes = await onNode(() => Promise.all([promisify(dns.lookup), dns.promises.lookup].flatMap(both)));
+      expect(outcomes).toEqual([...found, ...found]);
     },
   );
 
   test("there are no text records", async () => {
     const ask = (resolve) => outcomeOf(() => resolve("node-1"));
-    expect(await onNode(() => Promise.all([promisify(dns.resolveTxt), dns.promises.resolveTxt].map(ask)))).toEqual([
-      "ENODATA",
-      "ENODATA",
-    ]);
+    const outcomes = await onNode(() => Promise.all([promisify(dns.resolveTxt), dns.promises.resolveTxt].map(ask)));
+    expect(outcomes).toEqual(["ENODATA", "ENODATA"]);
   });
 });
 
@@ -390,11 +380,9 @@ describe("HTTP/2", () => {
       const call = (name, ...values) => new Promise((done) => session[name](...values, (_, ...rest) => done(rest)));
       await sleep(100);
       const now = process.hrtime.bigint();
-      const [[ping, time], [, own], [, settings]] = [
-        await call("ping"),
-        await call("ping", Buffer.from("12345678")),
-        await call("settings", {}),
-      ];
+      const [ping, time] = await call("ping");
+      const [, own] = await call("ping", Buffer.from("12345678"));
+      const [, settings] = await call("settings", {});
       session.settings({});
       await sleep(100);
       return [Math.round(ping / 5), Math.round(settings / 5), time.readBigUInt64LE() - now, String(own)];
@@ -402,15 +390,11 @@ describe("HTTP/2", () => {
     expect(await sim.run(2, measure)).toEqual([2, 2, 0n, "12345678"]);
   });
 
-  test("respondWithFile is refused", () =>
-    expectRefusal(
-      () =>
-        withSession(
-          (stream) => stream.respondWithFile(""),
-          (session) => once(session.request(), "close"),
-        ),
-      "respondWithFile cannot",
-    ));
+  test("respondWithFile is refused", () => {
+    const respond = (stream) => stream.respondWithFile("");
+    const use = () => withSession(respond, (session) => once(session.request(), "close"));
+    return expectRefusal(use, "respondWithFile cannot");
+  });
 
   test.each(
     Object.entries({
@@ -432,10 +416,8 @@ describe("TLS", () => {
 
   async function visit(port: number, options?: object, data: Buffer | string = "a") {
     const [client, sessions] = [tls.connect({ port, host, ...credentials(), ...options }), []];
-    await once(
-      client.on("session", (session) => sessions.push(session)),
-      "secureConnect",
-    );
+    client.on("session", (session) => sessions.push(session));
+    await once(client, "secureConnect");
     return { isResumed: client.isSessionReused(), echo: await buffer(client.end(data)), session: sessions.at(-1) };
   }
 

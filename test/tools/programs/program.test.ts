@@ -34,25 +34,16 @@ const signalSelf = (signal?: string | number) => process.kill !== realKill && pr
 describe("the host", () => {
   test("names the node, its seeds and its options", async () => {
     const sim = clusterWith({ protocol: { program, options: { name: "n{node}" } } });
-    const read = (host) => [
-      host.id,
-      host.nodes,
-      host.life,
-      host.address,
-      host.options,
-      host.idOf("node-1:80"),
-      host.seeds,
-    ];
-    expect(await sim.run(2, read)).toEqual([2, 2, 1, "127.1.0.2", { name: "n2" }, 1, ["127.1.0.1"]]);
+    const read = ({ id, nodes, life, address, options, seeds }) => [id, nodes, life, address, options, seeds];
+    expect(await sim.run(2, read)).toEqual([2, 2, 1, "127.1.0.2", { name: "n2" }, ["127.1.0.1"]]);
+    expect(await sim.run(2, (host) => host.idOf("node-1:80"))).toBe(1);
     expect(await sim.run(1, ({ seeds }) => seeds)).not.toContain("127.1.0.1");
   });
 
   test("updates of the workload and of a test count once they are delivered", async () => {
     const [sim, published] = [clusterWith({ workload: [{ key: "a", size: "9 B", from: 1, at: "2 s" }] }), []];
-    await sim.run(
-      1,
-      (_, node) => void Object.assign(node, { publish: (key, value) => published.push({ key, value }) }),
-    );
+    const publish = (key, value) => published.push({ key, value });
+    await sim.run(1, (_, node) => void Object.assign(node, { publish }));
     await sim.advance("3 s");
     expect([await sim.node(1).publish("b", "own"), await sim.node(1).publish("c", "lost")]).toEqual([2, 3]);
     await sim.node(1).publish("not bytes", 1);

@@ -43,13 +43,8 @@ test("files are found as Node.js finds them, and from TypeScript also as its com
   const find = (name, from = "m.ts", isImport = true) =>
     relative(folder, installedPackages.resolve(name, `${folder}/${from}`, isImport));
   expect([find("#x", "m.js"), find("#x", "m.js", false), find("./b.mjs", "m.mts")]).toEqual(["a.ts", "c.js", "b.mts"]);
-  expect(["./a.js", "./a", "./c", "./d", "."].map((name) => find(name))).toEqual([
-    "a.ts",
-    "a.ts",
-    "c.js",
-    "d.tsx",
-    "index.ts",
-  ]);
+  expect(["./a.js", "./a", "./c"].map((name) => find(name))).toEqual(["a.ts", "a.ts", "c.js"]);
+  expect([find("./d"), find(".")]).toEqual(["d.tsx", "index.ts"]);
   expect(installedPackages.read(`${folder}/${find("gossipsim/gossip", "m.js")}`)).toContain("Gossip");
   expect(() => find("./a", "m.ts.js")).toThrow("Cannot find");
   expect(() => find("./absent")).toThrow(/m\.ts$/);

@@ -2,7 +2,7 @@
 
 import http2 from "node:http2";
 import tls from "node:tls";
-import { expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { dataDirOf } from "../../../src/tools/programs/builtins/disk.ts";
 import { separateModuleState } from "../../../src/tools/programs/builtins/install.ts";
 import { confineSqlite } from "../../../src/tools/programs/builtins/sqlite.ts";
@@ -33,27 +33,16 @@ function sqlite() {
   return { ...module, open: (...values) => new module.DatabaseSync(...values) };
 }
 
-test.each([
-  ...["", ":memory:", "file::memory:", "file:a?mode=ro", "file:a?mode=memory", "DISK/a", "file:DISK/a"].map((name) => [
-    name,
-    "done",
-  ]),
-  ...["a", "a:memory:", ":memory:a", "file:a?mode=ro&mode=rw", "file:DISK/../a"].map((name) => [
-    name,
-    "outside host.dataDir",
-  ]),
-  ["file:DISK/a?cache=shared", "a shared SQLite database"],
-])("opening the database %j: %s", (name, expected) =>
-  expect(
-    inTurn(
-      (life) =>
-        sqlite()
-          .open(name.replace("DISK", dataDirOf(life)))
-          .exec(""),
-      folderWith(),
-    ),
-  ).toContain(expected),
-);
+describe.each([
+  ["done", ["", ":memory:", "file::memory:", "file:a?mode=ro", "file:a?mode=memory", "DISK/a", "file:DISK/a"]],
+  ["outside host.dataDir", ["a", "a:memory:", ":memory:a", "file:a?mode=ro&mode=rw", "file:DISK/../a"]],
+  ["a shared SQLite database", ["file:DISK/a?cache=shared"]],
+])("opening a database: %s", (expected, names) => {
+  test.each(names)("%j", (name) => {
+    const open = (life) => sqlite().open(name.replace("DISK", dataDirOf(life)));
+    expect(inTurn((life) => open(life).exec(""), folderWith())).toContain(expected);
+  });
+});
 
 test.each([
   ["done", ({ open }) => open("a", { readOnly: true }).exec("attach ':memory:' as a")],

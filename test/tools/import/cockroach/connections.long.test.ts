@@ -11,17 +11,13 @@ import fc, { cases } from "../../../property.ts";
 import { parse } from "../../../scenario/support.ts";
 import { type Recorder, record, second } from "../../../simulation/support.ts";
 
+const fault = (kind: string, victim: number) => ({ kind, victim });
+const anyFault = fc.record({ kind: fc.constantFrom("crash", "powerOff", "pause", "partition"), victim: fc.nat(11) });
 const clusters = fc.record({
   preset: fc.constantFrom("2.1", "19.2", "22.2", "23.1", "24.3", "25.4"),
   nodes: fc.integer({ min: 3, max: 12 }),
   regions: fc.constantFrom(1, 3),
-  faults: fc.array(
-    fc.record({ kind: fc.constantFrom("crash", "powerOff", "pause", "partition"), victim: fc.nat(11) }),
-    {
-      minLength: 1,
-      maxLength: 2,
-    },
-  ),
+  faults: fc.array(anyFault, { minLength: 1, maxLength: 2 }),
   seed: fc.integer({ min: 1, max: 1000 }),
 });
 type Cluster = typeof clusters extends fc.Arbitrary<infer Value> ? Value : never;
@@ -60,7 +56,8 @@ function dumped({ preset, nodes, regions, faults, seed }: Cluster) {
   const original = record(scenario, { seed, inspection: { interval: 10 * second, visit } });
   // A peer's id is 0 until it answers.
   const isAtRest = measured.size === 1 && !edges.some((edge) => edge.endsWith("->0"));
-  return { original, edges, isAtRest, observed: observer.cluster(), scenario, ids };
+  const { network, protocol } = scenario;
+  return { original, edges, isAtRest, observed: observer.cluster(), network, protocol, ids };
 }
 
 /** Whole periods of store descriptors. */
@@ -101,14 +98,7 @@ function reachedBy(edges: readonly string[]): Set<string> {
 test("a cluster that is dumped after faults and imported has the same connections, and traffic within 10 %", async () => {
   await fc.assert(
     fc.property(clusters, (cluster) => {
-      const {
-        original,
-        edges,
-        isAtRest,
-        observed,
-        scenario: { network, protocol },
-        ids,
-      } = dumped(cluster);
+      const { original, edges, isAtRest, observed, network, protocol, ids } = dumped(cluster);
       const text = scenarioText(observed, { name: "imported", source: "a test", rtt: null });
       const scenario = parse(text);
       // Statuses have no latencies, no cull interval, and no phases of timers.
@@ -132,20 +122,9 @@ test("a cluster that is dumped after faults and imported has the same connection
       numRuns: cases(100) + 3,
       maxSkipsPerRun: 1,
       examples: [
-        [{ preset: "2.1", nodes: 10, regions: 1, faults: [{ kind: "crash", victim: 0 }], seed: 998 }],
-        [{ preset: "2.1", nodes: 6, regions: 3, faults: [{ kind: "partition", victim: 0 }], seed: 81 }],
-        [
-          {
-            preset: "25.4",
-            nodes: 4,
-            regions: 3,
-            faults: [
-              { kind: "powerOff", victim: 0 },
-              { kind: "crash", victim: 2 },
-            ],
-            seed: 740,
-          },
-        ],
+        [{ preset: "2.1", nodes: 10, regions: 1, faults: [fault("crash", 0)], seed: 998 }],
+        [{ preset: "2.1", nodes: 6, regions: 3, faults: [fault("partition", 0)], seed: 81 }],
+        [{ preset: "25.4", nodes: 4, regions: 3, faults: [fault("powerOff", 0), fault("crash", 2)], seed: 740 }],
       ],
     },
   );

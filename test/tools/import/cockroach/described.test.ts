@@ -84,19 +84,10 @@ describe("localities", () => {
   });
 
   test.each([
-    [
-      ["South Isle 2", "North Isle"],
-      [1, 0],
-    ],
-    [
-      ["North (Isle) northisle", "South (Isle) southisle2"],
-      [0, 1],
-    ],
-    [
-      ["n2", "n1"],
-      [1, 0],
-    ],
-  ])("find their sites among %j", (names, siteOf) => {
+    { names: ["South Isle 2", "North Isle"], siteOf: [1, 0] },
+    { names: ["North (Isle) northisle", "South (Isle) southisle2"], siteOf: [0, 1] },
+    { names: ["n2", "n1"], siteOf: [1, 0] },
+  ])("find their sites among $names", ({ names, siteOf }) => {
     const { nodes } = imported(
       status(["v23.2.4", "region=northisle,zone=a"], ["v23.2.4", "region=southisle2"]),
     ).observed;

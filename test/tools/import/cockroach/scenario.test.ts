@@ -1,19 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { parseScenario } from "../../../../src/scenario/parse.ts";
 import { ObservationError, type ObservedCluster } from "../../../../src/tools/import/cockroach/cluster.ts";
 import { scenarioText } from "../../../../src/tools/import/cockroach/scenario.ts";
+import { parse } from "../../../scenario/support.ts";
 import { descriptorOf, heard, infosOfNode, observed } from "./cluster-of.ts";
 
 const textOf = (cluster: ObservedCluster) => scenarioText(cluster, { name: "real", source: "a test", rtt: null });
-const parsed = (text: string) =>
-  parseScenario({
-    file: "real.yaml",
-    text,
-    overrides: [],
-    read: () => {
-      throw new Error("there are no other files");
-    },
-  });
 
 const region = (region: string, zone: string) => [
   { key: "region", value: region },
@@ -31,7 +22,7 @@ describe("a scenario of an observed cluster", () => {
     observer.connection({ client: 2, server: 1 });
     observer.connection({ client: 5, server: 2 });
     const text = textOf(observer.cluster());
-    const { cluster, network, protocol, groupReleases } = parsed(text);
+    const { cluster, network, protocol, groupReleases } = parse(text);
     expect(cluster.nodes.map(({ group }) => group)).toEqual(["n1", "n2", "n5"]);
     expect(network.sites).toEqual(["eu-a", "eu-b", "us-a"]);
     expect(cluster.initialConnections).toEqual([
@@ -46,7 +37,7 @@ describe("a scenario of an observed cluster", () => {
   test("takes half a measured round trip as the latency of both directions", () => {
     const nodes = ["eu", "us"].map((name, index) => descriptorOf(index + 1, { locality: region(name, "a") }));
     const cluster = observed(nodes.flatMap((node) => infosOfNode(node))).cluster();
-    const { network } = parsed(textOf({ ...cluster, roundTrips: [{ from: 2, to: 1, duration: 34e6 }] }));
+    const { network } = parse(textOf({ ...cluster, roundTrips: [{ from: 2, to: 1, duration: 34e6 }] }));
     expect(network.latency.slice(1, 3)).toEqual([17e6, 17e6]);
   });
 
@@ -61,7 +52,7 @@ describe("a scenario of an observed cluster", () => {
       true,
     );
     const text = textOf(observer.cluster());
-    const items = parsed(text).workload.flatMap((item) => ("infos" in item ? [item] : []));
+    const items = parse(text).workload.flatMap((item) => ("infos" in item ? [item] : []));
     expect(items.map(({ infos, from, every }) => [infos[0], from, every])).toEqual([
       [{ key: "health-alert:{node}", size: 40, ttl: 20e9 }, [2], 10e9],
       [{ key: "quota", size: 900, ttl: 60e9 }, [1], 30e9],
@@ -77,7 +68,7 @@ describe("a scenario of an observed cluster", () => {
       heard("sentinel", 1, "0123456789abcdef", { ttl: 3 }),
       heard("distsql-draining:9", 9, "x"),
     ]);
-    const [background] = parsed(textOf(observer.cluster())).workload;
+    const [background] = parse(textOf(observer.cluster())).workload;
     expect(background).toMatchObject({ sentinelTtl: 3e9, storeSize: 999, removedNodes: 1, distsqlVersion: false });
   });
 
@@ -85,7 +76,7 @@ describe("a scenario of an observed cluster", () => {
     const observer = observed([...infosOfNode(descriptorOf(1)), heard("my system-db copy", 1, "x")]);
     const text = textOf(observer.cluster());
     expect(text).toContain('# left out: "my system-db copy", 1 B: ');
-    expect(parsed(text).workload).toHaveLength(1);
+    expect(parse(text).workload).toHaveLength(1);
   });
 
   test("is valid whatever names and keys contain", () => {
@@ -108,7 +99,7 @@ describe("a scenario of an observed cluster", () => {
       ...hostile.map((key) => heard(`${key}:1`, 1, "x", { ttl: 1 })),
     ]);
     observer.skip("bad\nname: evil");
-    const scenario = parsed(textOf(observer.cluster()));
+    const scenario = parse(textOf(observer.cluster()));
     expect(scenario.name).toBe("real");
     expect(scenario.cluster.nodes).toHaveLength(hostile.length);
   });

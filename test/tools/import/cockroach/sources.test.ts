@@ -3,7 +3,7 @@ import { ObservationError } from "../../../../src/tools/import/cockroach/cluster
 import { decodedValue, formatValue } from "../../../../src/tools/import/cockroach/decoded-value.ts";
 import { ClusterObserver } from "../../../../src/tools/import/cockroach/observer.ts";
 import { observeText } from "../../../../src/tools/import/cockroach/sources.ts";
-import { descriptorOf, heard, infosOfNode, statusJson } from "./cluster-of.ts";
+import { descriptorOf, heard, infosOfNode, observed, statusJson } from "./cluster-of.ts";
 
 function read(...texts: readonly string[]) {
   const observer = new ClusterObserver({ isContinuous: false });
@@ -49,9 +49,7 @@ describe("the status of a node's gossip", () => {
       heard("odd", 1, "x", { at: time }),
     ];
     const { cluster } = read(statusJson(at(100)), statusJson(at(110)));
-    const observer = new ClusterObserver({ isContinuous: false });
-    for (const info of [...at(100), ...at(110)]) observer.info(info);
-    expect(cluster).toEqual(observer.cluster());
+    expect(cluster).toEqual(observed([...at(100), ...at(110)]).cluster());
   });
 
   test("yields connections, and identifies the responding node by its own infos", () => {

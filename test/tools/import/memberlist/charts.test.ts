@@ -1,13 +1,6 @@
 import { expect, test } from "vitest";
-import { nearestName } from "../../../../src/scenario/nearest-name.ts";
-import { readMemberlistConfiguration } from "../../../../src/tools/import/memberlist/read.ts";
 import { isConfiguration } from "../../../../src/tools/import/memberlist/recognise.ts";
-
-const read = (text, options = {}) =>
-  readMemberlistConfiguration([{ name: "f", text }], { product: null, nodes: null, nearestName, ...options });
-
-const podsOf = (text, options = {}) =>
-  Object.fromEntries(read(text, options).deployment.groups.map(({ name, nodes }) => [name, nodes]));
+import { podsOf, read } from "./samples.ts";
 
 // The gossiping pods in `helm template` of mimir-distributed 6.0.6, loki 7.0.0 and tempo-distributed 1.61.3.
 const mimir = { ingester: 3, distributor: 1, querier: 2, "store-gateway": 3, compactor: 1, ruler: 1, alertmanager: 1 };

@@ -2,20 +2,10 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { readMemberlistConfiguration } from "../../../../src/tools/import/memberlist/read.ts";
 import { isConfiguration } from "../../../../src/tools/import/memberlist/recognise.ts";
 import { tuningPictures } from "../../../../src/tools/tune/report/chart.ts";
 import { folderWith, gossipsim } from "../../../cli/support.ts";
-import { configMap, ingester, release, samples, statefulSet } from "./samples.ts";
-
-const read = (files, options = {}) =>
-  readMemberlistConfiguration(
-    Object.entries(typeof files === "string" ? { f: files } : files).map(([name, text]) => ({ name, text })),
-    { product: null, nodes: null, nearestName() {}, ...options },
-  );
-
-const podsOf = (files, options = {}) =>
-  Object.fromEntries(read(files, options).deployment.groups.map(({ name, nodes }) => [name, nodes]));
+import { configMap, ingester, podsOf, read, release, samples, statefulSet } from "./samples.ts";
 
 test.each(samples)("counts the pods of $name", ({ text, nodes = null, pods }) =>
   expect([isConfiguration(text), podsOf(text, { nodes })]).toEqual([true, pods]),

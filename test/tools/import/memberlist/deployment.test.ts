@@ -3,26 +3,18 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parseSize } from "../../../../src/kernel/units.ts";
 import { loadScenario } from "../../../../src/library/scenarios.ts";
-import { nearestName } from "../../../../src/scenario/nearest-name.ts";
-import { readMemberlistConfiguration } from "../../../../src/tools/import/memberlist/read.ts";
 import { isConfiguration } from "../../../../src/tools/import/memberlist/recognise.ts";
 import { folderWith, gossipsim } from "../../../cli/support.ts";
-
-const read = (text, options = {}) =>
-  readMemberlistConfiguration([{ name: "f", text }], { product: null, nodes: null, nearestName, ...options });
+import { read } from "./samples.ts";
 
 // Leaves out the pods that only the chart adds: import-charts.test.ts has those.
 const groupsOf = (text, options = {}) =>
   read(text, options)
     .deployment.groups.filter(({ source }) => source !== "the chart's default")
-    .map(({ nodes, name, zone, heartbeats }) =>
-      [
-        nodes,
-        name,
-        ...(zone ? [zone] : []),
-        ...heartbeats.map(({ tokens, period }) => `${tokens}/${period / 1e9}`),
-      ].join(" "),
-    );
+    .map(({ nodes, name, zone, heartbeats }) => {
+      const rings = heartbeats.map(({ tokens, period }) => `${tokens}/${period / 1e9}`);
+      return [nodes, name, ...(zone ? [zone] : []), ...rings].join(" ");
+    });
 
 const workload = (replicas, args, rest = {}) =>
   `---\n${JSON.stringify({ kind: "StatefulSet", spec: { replicas, template: { spec: { containers: [{ image: "grafana/mimir:3", args, ...rest }] } } } })}\n`;
@@ -146,12 +138,9 @@ test.each([
   ],
   ["services: { a: { command: -memberlist.gossip-nodes=4 } }", "no imported node has this flag"],
 ])("lists what it cannot use of %j", (text, reason) => {
-  expect(read(text).settings).toEqual([]);
-  expect(
-    read(text)
-      .unused.map((setting) => setting.reason)
-      .join(),
-  ).toContain(reason);
+  const { settings, unused } = read(text);
+  expect(settings).toEqual([]);
+  expect(unused.map((setting) => setting.reason).join()).toContain(reason);
 });
 
 test("rejoins go to all pods behind a service, and only to the listed ones otherwise", () => {
@@ -199,15 +188,8 @@ test("the scenario gives a steady bill that can be limited, and its comments can
 test("a comparison says by how much the bill changes", { tags: "slow" }, async () => {
   const folder = folderWith({ "a.hcl": "server = true" });
   await gossipsim(folder, ["import", "a.hcl", "--nodes", "3"]);
-  const { out } = await gossipsim(folder, [
-    "compare",
-    "cluster.yaml",
-    "--vary",
-    "protocol.probeInterval=1s,2s",
-    "--verbose",
-    "--no-charts",
-    "--no-html",
-  ]);
+  const line = "compare cluster.yaml --vary protocol.probeInterval=1s,2s --verbose --no-charts --no-html";
+  const { out } = await gossipsim(folder, line.split(" "));
   const [before, after] = /across sites a month +([\d.]+) GB [\d.]+× +([\d.]+) GB/.exec(out).slice(1).map(Number);
   const [was, is] = /across sites, steady +([\d.]+ \w+)\/s(?: [\d.]+×)? +([\d.]+ \w+)\/s/
     .exec(out)

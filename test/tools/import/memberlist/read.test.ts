@@ -128,11 +128,8 @@ describe("import of a configuration", () => {
     ["gossip_lan {\n  gossip_nodes = 4\n", "2: expected the name of a setting, found the end of the file"],
   ])("refuses %j with its line, and writes nothing", async (text, message) => {
     const { folder, code, err } = await imported({ config: text });
-    expect([code, err, existsSync(join(folder, "cluster.yaml"))]).toEqual([
-      2,
-      expect.stringContaining(`config:${message}`),
-      false,
-    ]);
+    expect([code, err]).toEqual([2, expect.stringContaining(`config:${message}`)]);
+    expect(existsSync(join(folder, "cluster.yaml"))).toBe(false);
   });
 });
 

@@ -1,3 +1,18 @@
+import { nearestName } from "../../../../src/scenario/nearest-name.ts";
+import { readMemberlistConfiguration } from "../../../../src/tools/import/memberlist/read.ts";
+
+/** Reads files by their names, or one text as the file `f`. */
+export function read(files: string | Record<string, string>, options = {}) {
+  const texts = Object.entries(typeof files === "string" ? { f: files } : files).map(([name, text]) => ({
+    name,
+    text,
+  }));
+  return readMemberlistConfiguration(texts, { product: null, nodes: null, nearestName, ...options });
+}
+
+export const podsOf = (files, options = {}) =>
+  Object.fromEntries(read(files, options).deployment.groups.map(({ name, nodes }) => [name, nodes]));
+
 const document = (object: object) => `---\n${JSON.stringify(object)}\n`;
 
 export function statefulSet(name: string, replicas: number, args: string[], more = {}) {

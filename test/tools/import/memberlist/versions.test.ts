@@ -1,10 +1,6 @@
 import { expect, test } from "vitest";
-import { nearestName } from "../../../../src/scenario/nearest-name.ts";
-import { readMemberlistConfiguration } from "../../../../src/tools/import/memberlist/read.ts";
 import { isConfiguration } from "../../../../src/tools/import/memberlist/recognise.ts";
-import { release, statefulSet } from "./samples.ts";
-
-const read = (text) => readMemberlistConfiguration([{ name: "f", text }], { product: null, nodes: null, nearestName });
+import { read, release, statefulSet } from "./samples.ts";
 
 /** Each group's size, then the tokens of its rings. */
 const groupsOf = (text) =>
