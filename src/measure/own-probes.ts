@@ -29,6 +29,7 @@ export function ownProbes(driver: Driver, window: Part, { deadlines, isOutOfReac
   const detector = driver.hasOverlay ? detectionProbe() : views;
   // Library nodes have connections, but an application learns of a failure from `members()`.
   const hasLists = hasMemberLists(driver.scenario);
+  const lists = (driver.hasOverlay ? hasLists : descriptors) ? views : null;
   const times = (form: keyof DetectionTimes) => {
     const of = (kind: keyof Waits) =>
       detectionTimes((kind === "dead" ? views : detector).waits(), kind, deadlines)[form];
@@ -50,26 +51,25 @@ export function ownProbes(driver: Driver, window: Part, { deadlines, isOutOfReac
     return {
       ...common,
       ...(hasLists && { dead, falseDeaths: views.counts().falseDeaths }),
-      ...((driver.hasOverlay ? hasLists : descriptors) && {
-        alarms: { firstSuspicion, firstDeath, paused, accused: views.accused() },
-      }),
+      ...(lists && { alarms: { firstSuspicion, firstDeath, paused, accused: lists.accused() } }),
       ...(hasLists ? views : detector).notices.measurement(),
       ...outcomes(),
     };
   };
+  const ofLists = lists ? [lists] : [];
   if (driver.hasOverlay)
     return {
-      probes: [detector, ...(hasLists ? [views] : [])],
+      probes: [detector, ...ofLists],
       views: null,
-      lists: hasLists ? views : null,
+      lists,
       times,
       measurement: () => ({ detection: detection() }),
     };
   const counts = protocolCountsProbe(driver);
   return {
-    probes: [window === everything ? counts : within(window, counts), ...(descriptors ? [views] : [])],
-    views: descriptors ? views : null,
-    lists: descriptors ? views : null,
+    probes: [window === everything ? counts : within(window, counts), ...ofLists],
+    views: lists,
+    lists,
     times,
     measurement: () => ({
       detection: detection(),

@@ -72,8 +72,6 @@ export function faultsUntilEnd({ faults }: Scenario, endTime: Time): { at: Time;
 }
 
 export function lastBefore(times: readonly Time[], until: Time): Time | null {
-  return times.reduce<Time | null>(
-    (last, time) => (time < until && (last === null || time > last) ? time : last),
-    null,
-  );
+  const earlier = times.filter((time) => time < until);
+  return earlier.length === 0 ? null : earlier.reduce((a, b) => Math.max(a, b));
 }

@@ -52,13 +52,12 @@ export class SlowTimers implements Probe {
     // No run can last until a timer that stands for "never".
     if (timer.delay >= Number.MAX_SAFE_INTEGER / 4) return;
     const delay = roundUp(timer.delay, second);
-    const history = this.#histories.get(delay) ?? {
+    const history = this.#histories.getOrInsertComputed(delay, () => ({
       first: time,
       isCancelled: false,
       intervalAt: new Map(),
       firedAt: new Map(),
-    };
-    this.#histories.set(delay, history);
+    }));
     if (timer.repeats && !history.intervalAt.has(timer.node)) history.intervalAt.set(timer.node, time);
     // Setting a pending timer anew cancels it as well.
     if (change === "fired") history.firedAt.set(timer.node, time);
@@ -70,9 +69,8 @@ export class SlowTimers implements Probe {
   ended(end: Time): void {
     const { cluster, protocol, warmup, duration, workload } = this.#scenario;
     const pending = [...this.#pending].filter(([timer]) => timer.isAlive());
-    const counts = new Map<string, number>();
     const keyOf = ({ node, delay }: TracedTimer) => `${node} ${delay}`;
-    for (const [timer] of pending) counts.set(keyOf(timer), (counts.get(keyOf(timer)) ?? 0) + 1);
+    const byNodeAndDelay = Map.groupBy(pending, ([timer]) => keyOf(timer));
     let needed = 0;
     for (const [timer, setAt] of pending) {
       const { node, delay, repeats } = timer;
@@ -83,7 +81,8 @@ export class SlowTimers implements Probe {
         if (repeats) this.unfiredInterval = Math.max(this.unfiredInterval, delay);
       }
       // A node may have a timer for each peer. More timeouts than that are the deadlines of requests.
-      if (delay > longestTimer || (!repeats && (counts.get(keyOf(timer)) ?? 0) > cluster.nodes.length)) continue;
+      const count = byNodeAndDelay.get(keyOf(timer))?.length ?? 0;
+      if (delay > longestTimer || (!repeats && count > cluster.nodes.length)) continue;
       const alike = [...this.#histories]
         .filter(([other]) => areAlike(other, roundUp(delay, second)))
         .map(([, one]) => one);

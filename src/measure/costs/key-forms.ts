@@ -72,8 +72,7 @@ export class KeyForms {
   final(form: string): string {
     if (this.#entries.length > 0) return form;
     return form.split(/(?<=[:/])/).reduce((start, name) => {
-      const names = this.#names.get(start) ?? new Set();
-      this.#names.set(start, names);
+      const names = this.#names.getOrInsertComputed(start, () => new Set());
       if (names.size <= maxNames) names.add(name);
       return start + (names.size > maxNames ? name.replace(/^[^:/]*/, "*") : name);
     }, "");

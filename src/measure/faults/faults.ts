@@ -71,15 +71,12 @@ export function recoveryFrom(
   if (to === null) return null;
   // A span that began during the fault counts only if it outlasts the fault by the settle time, or lasts to the end.
   const rest = quiet.find((span) => span.to > to && span.to >= Math.min(to + settle, endTime));
+  const afterEnd = (moment: Time | null) => (moment === null ? null : moment - to);
   return {
-    membership: since(to, completeFrom(membership, to)),
-    connections: since(to, rest === undefined ? null : Math.max(rest.from, to)),
-    dissemination: since(to, spreadAgain),
+    membership: afterEnd(completeFrom(membership, to)),
+    connections: afterEnd(rest === undefined ? null : Math.max(rest.from, to)),
+    dissemination: afterEnd(spreadAgain),
   };
-}
-
-function since(start: Time, moment: Time | null): Duration | null {
-  return moment === null ? null : moment - start;
 }
 
 /** The first moment from `start` on at which membership was complete. */

@@ -5,11 +5,11 @@ import type { Duration, Time } from "../../kernel/time.ts";
 import { measureWindow } from "../../scenario/measure-window.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Probe } from "../../simulation/trace.ts";
-import type { WireRecord } from "../bytes/bytes.ts";
+import type { BusiestSender, WireRecord } from "../bytes/bytes.ts";
 import { calmSince, type SteadyState } from "../bytes/steady.ts";
 import type { Charges } from "../costs/cost-probe.ts";
 import { costsOf } from "../costs/costs.ts";
-import type { BytesMeasurement, Measurements } from "../measurements.ts";
+import type { Measurements } from "../measurements.ts";
 import { firstKinds } from "../metrics/kind-metrics.ts";
 import {
   censoredOfCosts,
@@ -24,7 +24,7 @@ import type { UpdateSpan } from "./around-faults.ts";
 /** What the run's probes had measured when the first fault struck. */
 interface Kept {
   readonly charges: () => Charges;
-  readonly busiestSince: (from: Time | null) => Pick<BytesMeasurement, "busiestShare" | "steadyBusiestNode">;
+  readonly busiestSince: (from: Time | null) => BusiestSender;
   readonly copies: number | null;
 }
 

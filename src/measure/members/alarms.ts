@@ -24,9 +24,8 @@ export class Alarms {
 
   /** Starts timing a node's silence. An outage during a pause continues that silence. */
   begin(time: Time, node: MemberKey, state: "paused" | "down"): void {
-    const silence = this.#silences.get(node) ?? { since: time, state, took: {} };
+    const silence = this.#silences.getOrInsert(node, { since: time, state, took: {} });
     if (state === "down") silence.state = state;
-    this.#silences.set(node, silence);
   }
 
   rename(node: MemberKey, former: MemberKey): void {

@@ -54,11 +54,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
   const notices = new Notices();
   let undetected = 0;
 
-  const peersOf = (node: number) => {
-    const found = peers.get(node) ?? new Map<number, number>();
-    peers.set(node, found);
-    return found;
-  };
+  const peersOf = (node: number) => peers.getOrInsertComputed(node, () => new Map());
   const connect = (a: number, b: number, change: 1 | -1) => {
     const others = peersOf(a);
     const count = (others.get(b) ?? 0) + change;

@@ -117,17 +117,13 @@ export function splitVerdict(
 }
 
 function connectionGraph(history: readonly PastConnection[]): TieGraph {
-  const ties: [peer: number, until: Time][][] = [];
-  const add = (node: number, peer: number, until: Time): void => {
-    ties[node] ??= [];
-    ties[node].push([peer, until]);
-  };
+  const ties = new Map<number, [peer: number, until: Time][]>();
   for (const { client, server, until } of history) {
-    add(client, server, until);
-    add(server, client, until);
+    ties.getOrInsert(client, []).push([server, until]);
+    ties.getOrInsert(server, []).push([client, until]);
   }
   return (node, visit) => {
-    for (const [peer, until] of ties[node] ?? []) visit(peer, until);
+    for (const [peer, until] of ties.get(node) ?? []) visit(peer, until);
   };
 }
 

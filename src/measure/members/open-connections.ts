@@ -52,9 +52,8 @@ export function openConnections({ opened, released }: ConnectionHooks = {}): Ope
     return undefined;
   };
   const countStreams = (client: number, address: string, change: number) => {
-    const counts = streams.get(client) ?? new Map<string, number>();
+    const counts = streams.getOrInsertComputed(client, () => new Map());
     const count = (counts.get(address) ?? 0) + change;
-    streams.set(client, counts);
     if (count > 0) counts.set(address, count);
     else counts.delete(address);
     return count;
@@ -62,7 +61,7 @@ export function openConnections({ opened, released }: ConnectionHooks = {}): Ope
   const open = (time: Time, client: number, server: number): Tracked => {
     const isHeld = streams.get(client)?.has(addressOf(server)) === true;
     const connection = { client, server, since: time, heldBy: { client: isHeld, server: true }, isAdmitted: false };
-    for (const node of [client, server]) ofNode.set(node, (ofNode.get(node) ?? new Set()).add(connection));
+    for (const node of [client, server]) ofNode.getOrInsertComputed(node, () => new Set()).add(connection);
     opened?.(time, connection);
     return connection;
   };

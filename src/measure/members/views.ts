@@ -198,9 +198,8 @@ export class ViewsProbe extends LivenessProbe {
   }
 
   #noteDrop(time: Time, observer: number, peer: number): void {
-    const times = this.#dropped.get(peer) ?? new Float64Array(this.#believers.length);
+    const times = this.#dropped.getOrInsertComputed(peer, () => new Float64Array(this.#believers.length));
     times[observer] = time;
-    this.#dropped.set(peer, times);
   }
 
   /** Whether a live node still sees this former incarnation of a node alive or suspect. */
@@ -209,8 +208,7 @@ export class ViewsProbe extends LivenessProbe {
   }
 
   #countFalseDeath(node: number): void {
-    const counts = this.#accused.get(node) ?? { node, falseDeaths: 0, whileHealthy: 0 };
-    this.#accused.set(node, counts);
+    const counts = this.#accused.getOrInsert(node, { node, falseDeaths: 0, whileHealthy: 0 });
     this.#counts.falseDeaths++;
     counts.falseDeaths++;
     if (!this.#struck.has(node)) counts.whileHealthy++;

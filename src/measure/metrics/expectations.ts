@@ -85,8 +85,7 @@ interface Instrument {
 /** The instruments that can measure metrics over a part of a run, by name. */
 function instruments(driver: Driver, conditions: Conditions, part: Part): Record<ReadingName, () => Instrument> {
   const { scenario, kinds } = driver;
-  const places = scenario.cluster.nodes;
-  const clusters = places.map(({ cluster }) => cluster);
+  const { clusters } = conditions;
   const { bin } = scenario.measure;
   const { hasKey, hasNode: isOf, from, to } = part;
   const inPart = <P extends Probe>(probe: P, values: (probe: P) => MetricValues): Instrument => ({
@@ -103,7 +102,7 @@ function instruments(driver: Driver, conditions: Conditions, part: Part): Record
       return { probes: [within(part, bytes), within(part, counts)], read };
     },
     views() {
-      const probe = new ViewsProbe(places.length, includingWarmUp(part, scenario), conditions);
+      const probe = new ViewsProbe(clusters.length, includingWarmUp(part, scenario), conditions);
       return {
         probes: [probe],
         read: () => ({ metrics: { ...viewValues(probe.counts()), ...accusedValues(probe.accused()) } }),
@@ -113,7 +112,7 @@ function instruments(driver: Driver, conditions: Conditions, part: Part): Record
       inPart(countsProbe(), (probe) => ({ ...receivedValues(probe.received()), callbacks: probe.callbacks() })),
     callbackQueues: () => inPart(callbackQueuesProbe(), (probe) => callbackQueueValues(probe.measurement())),
     connections: () =>
-      inPart(connectivityProbe({ nodes: places.length, bin }), (probe) => connectionsValues(probe.counts())),
+      inPart(connectivityProbe({ nodes: clusters.length, bin }), (probe) => connectionsValues(probe.counts())),
     steady: () => ({
       probes: [],
       read: ({ steadyIn }) => ({ metrics: steadyValues(steadyIn(part)), unsteady: steadyIn(part).unsteady }),

@@ -41,14 +41,13 @@ export function includingWarmUp(part: Part, scenario: Scenario): Part {
 export function within({ hasNode, from, to }: Part, probe: Probe): Probe {
   const has = (time: Time, node: number) => time >= from && time < to && hasNode(node);
   const shown: Probe = probe.borrowsMessages ? { borrowsMessages: true } : {};
-  const show = <Name extends Happening>(name: Name) => {
+  for (const name of happenings) {
     const tell = probe[name] as ((time: Time, node: number, ...rest: unknown[]) => void) | undefined;
-    if (tell === undefined) return;
-    shown[name] = ((time: Time, node: number, ...rest: unknown[]) => {
+    if (tell === undefined) continue;
+    shown[name] = (time: Time, node: number, ...rest: unknown[]) => {
       if (has(time, node)) tell.call(probe, time, node, ...rest);
-    }) as Required<Probe>[Name];
-  };
-  for (const name of happenings) show(name);
+    };
+  }
   for (const name of ["networkCreated", ...lifeEvents, "ended"] as const) {
     if (probe[name] !== undefined) shown[name] = probe[name].bind(probe) as never;
   }
@@ -71,19 +70,10 @@ const happenings = [
   "wireControl",
 ] as const;
 
-type Happening = (typeof happenings)[number];
-
 /** Caches a test of keys, since the same keys come again and again. */
 function remembered(fits: (key: string) => boolean): (key: string) => boolean {
   const known = new Map<string, boolean>();
-  return (key) => {
-    let answer = known.get(key);
-    if (answer === undefined) {
-      answer = fits(key);
-      known.set(key, answer);
-    }
-    return answer;
-  };
+  return (key) => known.getOrInsertComputed(key, fits);
 }
 
 function among(nodes: readonly number[]): (node: number) => boolean {

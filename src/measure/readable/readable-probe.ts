@@ -206,18 +206,15 @@ export class ReadableProbe extends LivenessProbe {
     const { hasKey } = this.#part;
     const isChosen = hasKey === everything.hasKey ? isMeasured : hasKey;
     if (!isUsers(text) || (isChosen !== isUsers && !isChosen(text))) return null;
-    const pattern = kindOf(text);
-    const kind: Kind = this.#kinds.get(pattern) ?? {
+    const kind = this.#kinds.getOrInsertComputed(kindOf(text), () => ({
       keyTime: 0,
       pendingTime: 0,
       firstWrites: new Map(),
       atEnd: 0,
       histories: [],
-    };
-    this.#kinds.set(pattern, kind);
+    }));
     const source = this.#drawn.some((fits) => fits(text)) ? 0 : node;
-    const firstWrite = kind.firstWrites.get(source) ?? time;
-    kind.firstWrites.set(source, firstWrite);
+    const firstWrite = kind.firstWrites.getOrInsert(source, time);
     // A publisher's first keys are awaited from the start, so that the phase of its timer does not matter.
     if (time - firstWrite < second) kind.pendingTime += this.#nodeTime + this.#liveCount * this.#elapsed(time);
     const at = this.#expiries.take(this.#nodes + 1);

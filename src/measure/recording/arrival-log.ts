@@ -1,3 +1,4 @@
+import { sumBy } from "../../kernel/sum.ts";
 import { microsecond, type Time } from "../../kernel/time.ts";
 import type { ClockTime, TracedInfo, TracedKey } from "../../simulation/traced.ts";
 
@@ -154,14 +155,7 @@ export class ArrivalLog {
     const counted = this.#keysOfPrefix.has(prefix) || this.#keysOfPrefix.size < this.#featured.prefixes ? prefix : null;
     const index = this.#keysOfPrefix.get(counted) ?? 0;
     this.#keysOfPrefix.set(counted, index + 1);
-    const recorded = {
-      text: key.text,
-      index,
-      isFeatured,
-      versions: 0,
-      newestTime: null,
-      newest: notRecorded,
-    };
+    const recorded = { text: key.text, index, isFeatured, versions: 0, newestTime: null, newest: notRecorded };
     this.#keys[key.index] = recorded;
     return recorded;
   }
@@ -199,10 +193,8 @@ export class ArrivalLog {
   #thin(): void {
     const counts = this.#countArrivals();
     const keptBy = (versionStride: number, keyStride: number): number =>
-      this.#versions.reduce(
-        (kept, version, number) =>
-          this.#keeps(version, versionStride, keyStride) ? kept + (counts[number] ?? 0) : kept,
-        0,
+      sumBy(this.#versions, (version, number) =>
+        this.#keeps(version, versionStride, keyStride) ? (counts[number] ?? 0) : 0,
       );
     const withFewerVersions = keptBy(2 * this.#versionStride, this.#keyStride);
     const withFewerKeys = keptBy(this.#versionStride, 2 * this.#keyStride);

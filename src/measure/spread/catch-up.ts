@@ -43,7 +43,7 @@ export class CatchUps {
       const { newest } = key;
       if (newest === null || newest.expiry <= time || !this.#audience.isLateFor(node, newest)) continue;
       if (agreesWith(node, newest) || !this.#audience.isHeld(newest)) continue;
-      this.#wanted.set(key, (this.#wanted.get(key) ?? new Map()).set(node, newest));
+      this.#wanted.getOrInsertComputed(key, () => new Map()).set(node, newest);
       lacking++;
     }
     if (lacking > 0) this.#byNode.set(node, { since: time, lacking, until: time, hasReceived: false });
@@ -71,10 +71,7 @@ export class CatchUps {
     this.#expireAll(time);
     const since = this.#byNode.get(node)?.since ?? time;
     if (time - since > this.#deadline)
-      this.#interrupted.set(node, [
-        ...(this.#interrupted.get(node) ?? []),
-        { since, waited: this.#waited(since, time) },
-      ]);
+      this.#interrupted.getOrInsert(node, []).push({ since, waited: this.#waited(since, time) });
     this.#byNode.delete(node);
     for (const [key, versions] of this.#wanted) {
       this.#release(time, node, key);

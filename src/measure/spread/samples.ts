@@ -176,16 +176,14 @@ export class SpreadSamples {
   }
 
   #group(id: string, names: Pick<GroupSamples, "key" | "pattern">): GroupSamples {
-    const group = this.#groups.get(id) ?? {
+    return this.#groups.getOrInsertComputed(id, () => ({
       ...names,
       published: 0,
       byUser: new Map(),
       deliveries: { done: 0, missed: 0, overtaken: 0 },
       early: 0,
       times: { early: { t50: new Sample(), t99: new Sample() }, timed: { t50: new Sample(), t99: new Sample() } },
-    };
-    this.#groups.set(id, group);
-    return group;
+    }));
   }
 
   #timesAt(percent: number): Sample {

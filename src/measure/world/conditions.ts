@@ -68,10 +68,7 @@ export function conditionsOf(driver: Driver): Conditions {
   const clocks = clocksProbe();
   const evidence = new MissEvidence(driver, paths, faults);
   const queueing = queueingProbe();
-  const deadRoutes = deadRoutesProbe(
-    scenario.cluster.nodes.map(({ site }) => site),
-    paths,
-  );
+  const deadRoutes = deadRoutesProbe(scenario, paths);
   const { deadlines } = pace;
   const { nodes, start } = scenario.cluster;
   const firstDelay = nodes.reduce((least, { startDelay }) => Math.min(least, startDelay), Number.POSITIVE_INFINITY);

@@ -1,3 +1,4 @@
+import type { Scenario } from "../../scenario/scenario.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import { connectedComponents, type Paths } from "./paths.ts";
 
@@ -17,9 +18,10 @@ export interface DeadRoutesProbe extends Probe {
   measurement(): { deadRoutes?: DeadRoutes };
 }
 
-/** Finds the routes that lose every packet and keep nodes apart. `sites` has the site of each node. */
-export function deadRoutesProbe(sites: readonly number[], paths: Paths): DeadRoutesProbe {
+/** Finds the routes that lose every packet and keep nodes apart. */
+export function deadRoutesProbe({ cluster }: Scenario, paths: Paths): DeadRoutesProbe {
   if (!paths.hasDeadLinks) return { separates: () => false, measurement: () => ({}) };
+  const sites = cluster.nodes.map(({ site }) => site);
   const tried = new Map(sites.map((_, index) => [index + 1, new Set<number>()]));
   let cached: Link | undefined;
   const sent = (from: number, to: number): void => {

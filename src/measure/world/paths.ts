@@ -56,16 +56,16 @@ export class Paths {
   /** Whether the `barriers` leave no path from one node to another, over any relays. */
   isBarred(from: number, to: number): boolean {
     if (this.barriers.length === 0) return false;
-    const found = this.#reachable.get(from) ?? new Set([from]);
-    if (!this.#reachable.has(from)) {
+    const reachable = this.#reachable.getOrInsertComputed(from, () => {
+      const found = new Set([from]);
       const all = this.#driver.scenario.cluster.nodes.map((_, index) => index + 1);
       for (const node of found) {
         for (const peer of this.neighboursOf(node) ?? all)
           if (!found.has(peer) && !this.barriers.some(({ hitsFrom }) => hitsFrom(node, peer))) found.add(peer);
       }
-      this.#reachable.set(from, found);
-    }
-    return !found.has(to);
+      return found;
+    });
+    return !reachable.has(to);
   }
 
   /** Whether both nodes run, and no fault or link drops all that the first sends to the second. */

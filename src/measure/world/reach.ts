@@ -87,12 +87,9 @@ export function reachProbe({ scenario, hasOverlay }: Driver, table: StateTable):
       present = undefined;
       if (!isActive && cuts.has(effect)) healed.push({ time, cuts: [...cuts.values()].flat() });
       const own = isActive ? (cutsWithoutDetour(time, effect, scenario) ?? cutsOf(effect, scenario)) : [];
-      if (own.length === 0) cuts.delete(effect);
-      else
-        cuts.set(
-          effect,
-          own.map((sides) => sides.map((side) => new Set(side))),
-        );
+      const sets = own.map((sides) => sides.map((side) => new Set(side)));
+      if (sets.length === 0) cuts.delete(effect);
+      else cuts.set(effect, sets);
     },
     ended() {
       const frozen = frozenBefore();
