@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { sum, sumBy } from "../../src/kernel/sum.ts";
 import { summarize } from "../../src/measure/stats/statistics.ts";
-import { measured, type Recorded, smallWorld } from "./support.ts";
+import { ids } from "./rig.ts";
+import { measured, payloadOf, type Recorded, smallWorld } from "./support.ts";
 
 const scenario = smallWorld('measure: { keys: "*" }');
 const { recorded, measurements } = measured(scenario);
@@ -9,19 +11,16 @@ const end = measurements.endTime;
 
 describe("bytes", () => {
   const { bytes } = measurements;
-  const total = recorded.sent.reduce((sum, { message }) => sum + message.length, 0);
+  const total = payloadOf(recorded.sent);
 
   it("kinds, components, keys, nodes and bins each add up to the total", () => {
     const { stamps, identity, envelope, infos } = bytes.byComponent;
-    const sum = (values: readonly number[]) => values.reduce((a, b) => a + b, 0);
     expect(bytes.total).toBe(total);
     expect(stamps + identity + envelope + infos).toBe(total);
     expect(sum(Object.values(bytes.byKind).map((kind) => kind.bytes))).toBe(total);
     expect(sum(bytes.infosByKey.map((key) => key.bytes))).toBe(infos);
     expect(sum(bytes.sentPerNode)).toBe(total);
-    expect(sum(["infos", "stamps", "identity", "envelope"].map((name) => sum(bytes.perSecond[name as "infos"])))).toBe(
-      total,
-    );
+    expect(sumBy(["infos", "stamps", "identity", "envelope"], (name) => sum(bytes.perSecond[name]))).toBe(total);
     expect(sum(bytes.perSecond.wire)).toBe(bytes.wire.total);
     const { total: onTheWire, ...parts } = bytes.wire;
     expect(sum(Object.values(parts))).toBe(onTheWire);
@@ -39,26 +38,22 @@ describe("bytes", () => {
     const late = recorded.wire.filter(({ time }, index) => index > 0 && time < recorded.wire[index - 1]!.time);
     expect(late.length).toBeGreaterThan(100);
     const time = measurements.membership.time!;
-    const sum = (within: (time: number) => boolean) =>
-      recorded.wire.reduce((sum, one) => sum + (within(one.time) ? one.bytes : 0), 0);
-    expect(bytes.coldStart!.wire).toBeGreaterThanOrEqual(sum((at) => at < time));
-    expect(bytes.coldStart!.wire).toBeLessThanOrEqual(sum((at) => at <= time));
+    const wireAt = (within: (time: number) => boolean) =>
+      sumBy(recorded.wire, (one) => (within(one.time) ? one.bytes : 0));
+    expect(bytes.coldStart!.wire).toBeGreaterThanOrEqual(wireAt((at) => at < time));
+    expect(bytes.coldStart!.wire).toBeLessThanOrEqual(wireAt((at) => at <= time));
   });
 
   it("measures the cold start until the first complete membership, and a settled second after it", () => {
     const time = measurements.membership.time!;
-    const before = recorded.sent
-      .filter((sent) => sent.time < time)
-      .reduce((sum, { message }) => sum + message.length, 0);
-    const upTo = recorded.sent
-      .filter((sent) => sent.time <= time)
-      .reduce((sum, { message }) => sum + message.length, 0);
+    const before = payloadOf(recorded.sent.filter((sent) => sent.time < time));
+    const upTo = payloadOf(recorded.sent.filter((sent) => sent.time <= time));
     expect(bytes.coldStart!.time).toBe(time);
     expect(bytes.coldStart!.total).toBeGreaterThanOrEqual(before);
     expect(bytes.coldStart!.total).toBeLessThanOrEqual(upTo);
     const { from, to, bytesPerSecond } = bytes.steady!;
     const inside = recorded.sent.filter((sent) => sent.time >= from && sent.time < to);
-    expect(bytesPerSecond).toBe((inside.reduce((sum, { message }) => sum + message.length, 0) * 1e9) / (to - from));
+    expect(bytesPerSecond).toBe((payloadOf(inside) * 1e9) / (to - from));
     expect((to - from) % 2e9).toBe(0);
   });
 });
@@ -155,19 +150,10 @@ function replayDissemination({ stored: measured, storedLater, life }: Recorded) 
     else lives[node]!.at(-1)!.to = time;
   }
   const versions = measured.filter(({ node, info }) => info.nodeId === node && info.peerId === 0);
-  const result = {
-    published: versions.length,
-    complete: 0,
-    alone: 0,
-    overtaken: 0,
-    t50: [] as number[],
-    t100: [] as number[],
-  };
+  const result = { published: versions.length, complete: 0, alone: 0, overtaken: 0, t50: [], t100: [] };
   for (const { time, info } of versions) {
     const life = (node: number) => lives[node]!.find(({ from, to }) => from <= time && to > time);
-    const candidates = Array.from({ length: nodes }, (_, index) => index + 1).filter(
-      (node) => life(node) !== undefined,
-    );
+    const candidates = ids(nodes).filter((node) => life(node) !== undefined);
     if (candidates.length === 1) {
       result.alone++;
       continue;

@@ -10,6 +10,9 @@ export const [us, ms, s] = [1e3, 1e6, 1e9];
 /** 1 to `count`. */
 export const ids = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
 
+/** The pairs of numbers in a text such as "1-2 2-3": links between nodes, or spans of time. */
+export const pairsOf = (text: string) => text.split(" ").map((pair) => pair.split("-").map(Number));
+
 /** Nodes that start together and need no processor time. */
 export const clusterOf = (nodes: number, fields: object = {}) =>
   scenarioOf({

@@ -22,7 +22,7 @@ const protocols = {
 };
 
 const between = (min: number, max: number) => fc.noBias(fc.integer({ min, max }));
-const holds = (fields, check, full: number, quick: number) =>
+const holds = ({ full, quick }, fields, check) =>
   fc.assert(fc.property(fc.record({ seed: between(1, 9999), nodes: between(3, 7), ...fields }), check), {
     numRuns: Math.min(cases(full), isRelease ? full : quick),
     endOnFailure: true,
@@ -80,104 +80,85 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
         loss: fc.constantFrom("0 %", "25 %"),
         limit: fc.constantFrom({}, {}, { deadline: "300 ms" }),
       };
-      await holds(
-        fields,
-        ({ seed, nodes, times, outages, loss, limit }) => {
-          const comesBack = (at, down) => at + down < 300 && (!isCockroach || seed % 2 === 0);
-          const { events, untilEnd, deadlines, measured } = eventsOf({
-            seed,
-            duration: "30 s",
-            protocol: isCockroach ? { ...protocol, clientsInterval: "off" } : protocol,
-            cluster: isCockroach ? { nodes, descriptors: false, overlay: "full-mesh" } : { nodes },
-            network: { sites: { latency: "40 ms" }, loss },
-            measure: limit,
-            workload: times
-              .toSorted((a, b) => a - b)
-              .map((at, index) => ({
-                key: `k${index % 2}`,
-                from: 1 + (index % 2),
-                at: `${100 * at} ms`,
-                size: `${sizeStep * (1 + (index >> 1))} B`,
-              })),
-            faults: outages.map(([kind, at, down], index) => ({
-              [kind]: 2 + index,
-              at: `${100 * at + 20} ms`,
-              ...(comesBack(at, down) && { restart: `${100 * down} ms` }),
+      await holds({ full: 60, quick: 8 }, fields, ({ seed, nodes, times, outages, loss, limit }) => {
+        const comesBack = (at, down) => at + down < 300 && (!isCockroach || seed % 2 === 0);
+        const { events, untilEnd, deadlines, measured } = eventsOf({
+          seed,
+          duration: "30 s",
+          protocol: isCockroach ? { ...protocol, clientsInterval: "off" } : protocol,
+          cluster: isCockroach ? { nodes, descriptors: false, overlay: "full-mesh" } : { nodes },
+          network: { sites: { latency: "40 ms" }, loss },
+          measure: limit,
+          workload: times
+            .toSorted((a, b) => a - b)
+            .map((at, index) => ({
+              key: `k${index % 2}`,
+              from: 1 + (index % 2),
+              at: `${100 * at} ms`,
+              size: `${sizeStep * (1 + (index >> 1))} B`,
             })),
-          });
-          expect(measured.dissemination.account).toMatchObject(referenceDeliveries(events, deadlines));
-          if (isModule || (isCockroach && seed % 2 === 0)) return;
-          const { account, longestOutage } = referenceDetections(untilEnd, deadlines, protocol.preset === "dskit");
-          expect(measured.detection.account).toMatchObject(account);
-          expect([longestOutage, null]).toContain(
-            (measured.protocol?.views.dead ?? measured.detection.connections).max,
-          );
-        },
-        60,
-        8,
-      );
+          faults: outages.map(([kind, at, down], index) => ({
+            [kind]: 2 + index,
+            at: `${100 * at + 20} ms`,
+            ...(comesBack(at, down) && { restart: `${100 * down} ms` }),
+          })),
+        });
+        expect(measured.dissemination.account).toMatchObject(referenceDeliveries(events, deadlines));
+        if (isModule || (isCockroach && seed % 2 === 0)) return;
+        const { account, longestOutage } = referenceDetections(untilEnd, deadlines, protocol.preset === "dskit");
+        expect(measured.detection.account).toMatchObject(account);
+        expect([longestOutage, null]).toContain((measured.protocol?.views.dead ?? measured.detection.connections).max);
+      });
     },
   );
 
   test("a node that is cut off for good never meets `delivered: 100 %`, even if it crashes", async () => {
     const cuts = [{ linkDown: { nodes: 3 } }, { partition: [] }, { pause: 3 }];
-    await holds(
-      { cut: fc.constantFrom(...cuts), at: between(0, 10), crashes: fc.boolean() },
-      ({ cut, at, crashes, ...size }) => {
-        const others = Array.from({ length: size.nodes }, (_, index) => index + 1).filter((id) => id !== 3);
-        const fault = "partition" in cut ? { partition: [[3], others] } : cut;
-        const faults = [{ ...fault, at: `${at + 0.2} s` }, ...(crashes ? [{ crash: 3, at: "11.8 s" }] : [])];
-        expect(delivered(world(size, { every: "1 s" }, { duration: "12 s", faults })).met).toBe(false);
-      },
-      20,
-      3,
-    );
+    const fields = { cut: fc.constantFrom(...cuts), at: between(0, 10), crashes: fc.boolean() };
+    await holds({ full: 20, quick: 3 }, fields, ({ cut, at, crashes, ...size }) => {
+      const others = Array.from({ length: size.nodes }, (_, index) => index + 1).filter((id) => id !== 3);
+      const fault = "partition" in cut ? { partition: [[3], others] } : cut;
+      const faults = [{ ...fault, at: `${at + 0.2} s` }, ...(crashes ? [{ crash: 3, at: "11.8 s" }] : [])];
+      expect(delivered(world(size, { every: "1 s" }, { duration: "12 s", faults })).met).toBe(false);
+    });
   });
 
   test("a growing backlog never looks healthy, is named, and leaves the wire bytes within the uplinks", async () => {
-    await holds(
-      { rate: between(4, 15), duration: between(15, 30) },
-      ({ rate, duration, ...size }) => {
-        const network = { sites: { latency: "1 ms" }, host: { up: `${rate} kbit/s` } };
-        const { looksHealthy, bytes, saturated, membership } = delivered(
-          world(size, { every: "200 ms", size: "400 B" }, { duration: `${duration} s`, network }),
-        );
-        const capacity = size.nodes * rate * 125;
-        expect([looksHealthy, saturated[0]?.kind]).toEqual([false, "uplink"]);
-        expect(bytes.wire.total).toBeLessThanOrEqual(capacity * duration);
-        // A start-up that ends in the last second leaves no time for a rate.
-        if (bytes.steady === null) expect(membership.time).toBeGreaterThan((duration - 1) * 1e9);
-        else expect(bytes.steady.wireBytesPerSecond).toBeLessThanOrEqual(capacity);
-      },
-      15,
-      2,
-    );
+    const fields = { rate: between(4, 15), duration: between(15, 30) };
+    await holds({ full: 15, quick: 2 }, fields, ({ rate, duration, ...size }) => {
+      const network = { sites: { latency: "1 ms" }, host: { up: `${rate} kbit/s` } };
+      const { looksHealthy, bytes, saturated, membership } = delivered(
+        world(size, { every: "200 ms", size: "400 B" }, { duration: `${duration} s`, network }),
+      );
+      const capacity = size.nodes * rate * 125;
+      expect([looksHealthy, saturated[0]?.kind]).toEqual([false, "uplink"]);
+      expect(bytes.wire.total).toBeLessThanOrEqual(capacity * duration);
+      // A start-up that ends in the last second leaves no time for a rate.
+      if (bytes.steady === null) expect(membership.time).toBeGreaterThan((duration - 1) * 1e9);
+      else expect(bytes.steady.wireBytesPerSecond).toBeLessThanOrEqual(capacity);
+    });
   });
 
   test.each(["downlink", "link", "degraded"])("wire bytes stay within a saturated %s, which is named", async (kind) => {
-    await holds(
-      { kbits: between(8, 15), end: between(12_000, 16_000) },
-      ({ kbits, end, ...size }) => {
-        const rate = `${kbits} kbit/s`;
-        const link = { between: ["a", "b"], rate };
-        const network = {
-          sites: { names: ["a", "b"], latency: "1 ms" },
-          ...{ downlink: { host: { down: rate } }, link: { links: [link] } }[kind],
-        };
-        const faults = kind === "degraded" ? [{ at: "0 s", degrade: link }] : [];
-        const { looksHealthy, bytes, saturated } = delivered(
-          world(size, { every: "200 ms", size: "400 B" }, { duration: `${end} ms`, network, faults }),
-        );
-        expect([looksHealthy, saturated[0]?.kind]).toEqual([false, kind]);
-        const [carried, links] =
-          kind === "downlink" ? [bytes.wireRate.max, size.nodes] : [bytes.steady.crossSiteWirePerSecond, 2];
-        expect(carried).toBeLessThanOrEqual(links * kbits * 125);
-        expect(carried).toBeGreaterThan(0.5 * kbits * 125);
-        expect(bytes.perSecond.wire.reduce((a, b) => a + b)).toBe(bytes.wire.total);
-      },
-      5,
-      1,
-    );
+    const fields = { kbits: between(8, 15), end: between(12_000, 16_000) };
+    await holds({ full: 5, quick: 1 }, fields, ({ kbits, end, ...size }) => {
+      const rate = `${kbits} kbit/s`;
+      const link = { between: ["a", "b"], rate };
+      const network = {
+        sites: { names: ["a", "b"], latency: "1 ms" },
+        ...{ downlink: { host: { down: rate } }, link: { links: [link] } }[kind],
+      };
+      const faults = kind === "degraded" ? [{ at: "0 s", degrade: link }] : [];
+      const { looksHealthy, bytes, saturated } = delivered(
+        world(size, { every: "200 ms", size: "400 B" }, { duration: `${end} ms`, network, faults }),
+      );
+      expect([looksHealthy, saturated[0]?.kind]).toEqual([false, kind]);
+      const [carried, links] =
+        kind === "downlink" ? [bytes.wireRate.max, size.nodes] : [bytes.steady.crossSiteWirePerSecond, 2];
+      expect(carried).toBeLessThanOrEqual(links * kbits * 125);
+      expect(carried).toBeGreaterThan(0.5 * kbits * 125);
+      expect(bytes.perSecond.wire.reduce((a, b) => a + b)).toBe(bytes.wire.total);
+    });
   });
 
   // memberlist stops after a few transmissions, and so misses a node now and then.
@@ -189,20 +170,15 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
       loss: fc.constantFrom("0 %", "2 %"),
       overlay: fc.constantFrom("self-organizing", ...(name === "regional" ? [] : ["self-organizing", "line", "star"])),
     };
-    await holds(
-      fields,
-      ({ end, latency, loss, overlay, ...size }) => {
-        const more = {
-          duration: `${end} ms`,
-          network: { sites: { latency }, loss },
-          cluster: { nodes: size.nodes, overlay },
-        };
-        const { met, dissemination } = delivered(world(size, { every: "900 ms", phase: "random" }, more));
-        expect([met, dissemination.account.misses]).toEqual([true, []]);
-      },
-      60,
-      5,
-    );
+    await holds({ full: 60, quick: 5 }, fields, ({ end, latency, loss, overlay, ...size }) => {
+      const more = {
+        duration: `${end} ms`,
+        network: { sites: { latency }, loss },
+        cluster: { nodes: size.nodes, overlay },
+      };
+      const { met, dissemination } = delivered(world(size, { every: "900 ms", phase: "random" }, more));
+      expect([met, dissemination.account.misses]).toEqual([true, []]);
+    });
   });
 
   test("a steady rate is within 15 % of that of a run ten times as long, and the advised duration gives one", async () => {
@@ -213,28 +189,23 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
       phase: fc.constantFrom("fixed", "random"),
     };
     let compared = 0;
-    await holds(
-      fields,
-      ({ duration, every, at, phase, ...size }) => {
-        // Serf's push/pull grows for 512 events, which at a low rate would take hours.
-        const load = {
-          every: `${every} s`,
-          at: `${at} s`,
-          phase,
-          ...(name === "consul" && { every: "100 ms", from: 1, size: "8 B" }),
-        };
-        const bytesIn = (seconds: number) =>
-          reportOf(world(size, load, { duration: `${seconds} s` })).measurements.bytes;
-        const seconds = bytesIn(duration).unsteady?.needs / 1e9 || duration;
-        const { steady, unsteady } = bytesIn(seconds);
-        expect(unsteady?.needs ?? null).toBeNull();
-        if (unsteady !== undefined) return;
-        compared++;
-        expect(Math.abs(steady.bytesPerSecond / bytesIn(10 * seconds).steady.bytesPerSecond - 1)).toBeLessThan(0.15);
-      },
-      name === "consul" ? 3 : 15,
-      isCockroach || isModule ? 2 : 1,
-    );
+    const runs = { full: name === "consul" ? 3 : 15, quick: isCockroach || isModule ? 2 : 1 };
+    await holds(runs, fields, ({ duration, every, at, phase, ...size }) => {
+      // Serf's push/pull grows for 512 events, which at a low rate would take hours.
+      const load = {
+        every: `${every} s`,
+        at: `${at} s`,
+        phase,
+        ...(name === "consul" && { every: "100 ms", from: 1, size: "8 B" }),
+      };
+      const bytesIn = (seconds: number) => reportOf(world(size, load, { duration: `${seconds} s` })).measurements.bytes;
+      const seconds = bytesIn(duration).unsteady?.needs / 1e9 || duration;
+      const { steady, unsteady } = bytesIn(seconds);
+      expect(unsteady?.needs ?? null).toBeNull();
+      if (unsteady !== undefined) return;
+      compared++;
+      expect(Math.abs(steady.bytesPerSecond / bytesIn(10 * seconds).steady.bytesPerSecond - 1)).toBeLessThan(0.15);
+    });
     expect(compared).toBeGreaterThan(0);
   });
 

@@ -2,12 +2,14 @@ import { readFileSync } from "node:fs";
 import { basename } from "node:path";
 import type { Info } from "../../src/gossip/info.ts";
 import type { Request, Response } from "../../src/gossip/wire/messages.ts";
+import { sumBy } from "../../src/kernel/sum.ts";
 import { buildReport } from "../../src/report/run/report.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
 import { measure, measuredRun, run } from "../running.ts";
 import { parse } from "../scenario/support.ts";
+import { modules } from "./modules.ts";
 
 /** A small world with a crash in it, on which the measurements are checked against what a plain record of all events says. */
 export function smallWorld(changes = ""): Scenario {
@@ -62,13 +64,14 @@ export function measured(scenario: Scenario, options: { seed?: number; wire?: "c
   return { recorded, measurements: measurement.measurements(), fingerprint: measurement.fingerprint() };
 }
 
-/** A scenario of these fields; JSON is YAML. A module is one of `files`, or of the example protocols. */
+/** A scenario of these fields; JSON is YAML. A module is one of `files`, of `modules`, or of the example protocols. */
 export function scenarioOf(fields: object, files: Record<string, string> = {}): Scenario {
   return parseScenario({
     file: "test.yaml",
     text: JSON.stringify({ name: "test", network: { sites: { latency: "1 ms" } }, ...fields }),
     read: (path) =>
       files[basename(path)] ??
+      modules[basename(path)] ??
       (path.endsWith(".mjs")
         ? readFileSync(new URL(`../../examples/protocols/${basename(path)}`, import.meta.url), "utf8")
         : ""),
@@ -82,3 +85,29 @@ export function reportOf(fields: object, files: Record<string, string> = {}) {
   const report = buildReport(scenario, runs);
   return { ...report, ...report.runs[0]! };
 }
+
+/** The report of a scenario of version 2. */
+export const latestReportOf = (fields: object, files = {}) => reportOf({ version: 2, ...fields }, files);
+
+/** Returns the `cluster` fields of a fixed overlay, given its number of nodes. */
+const shaped = (overlay: string) => (nodes: number) => ({ nodes, overlay });
+export const [line, ring, star, tree] = ["line", "ring", "star", "tree"].map(shaped);
+
+/** The overlay of two cliques with one link between them. */
+export function barbellOf(nodes: number) {
+  const half = nodes >> 1;
+  const cliques = [`1-${half}`, `${half + 1}-${nodes}`].map((side) => [side, side]);
+  return { edges: [...cliques, [half, half + 1]] };
+}
+
+/** Nodes 2 and 3 dial node 1, 100 ms away, and nothing is published but a sentinel and this workload. */
+export const quietStar = (workload: object[]) => ({
+  duration: "20 s",
+  cluster: { nodes: 3, descriptors: false, join: "first", start: { ids: "at-start", within: "0 s", listen: "early" } },
+  network: { sites: { latency: "100 ms" } },
+  protocol: { preset: "cockroach-2.1", clientsInterval: "off" },
+  workload: [{ key: "sentinel", from: 1, at: "1 s", size: "1 B" }, ...workload],
+});
+
+/** The payload bytes of these recorded messages. */
+export const payloadOf = (sent: Recorded["sent"]) => sumBy(sent, ({ message }) => message.length);

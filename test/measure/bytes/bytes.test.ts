@@ -148,43 +148,23 @@ describe("the backlog", () => {
   test.for([
     [1000, 9000],
     [9000, 1000],
-  ])("is bypassed only in the current bin, between known hosts with room (%i up, %i down)", (rates) => {
+  ])("is bypassed only in the current bin, between known hosts with room (%i up, %i down)", ([up, down]) => {
     const backlog = new WireBacklog(s, 3, 0);
-    backlog.noteHosts(
-      1,
-      2,
-      rates.map((rate) => limit(rate)),
-    );
+    backlog.noteHosts(1, 2, [limit(up), limit(down)]);
     backlog.noteHosts(3, 3, [limit(1000)]);
     backlog.waitingAt(s);
-    for (const [time, from, to] of [
-      [0.5, 1, 2],
-      [2, 1, 2],
-      [1.5, 3, 2],
-      [1.5, 1, 3],
-    ])
-      expect(backlog.carriesAtOnce(time * s, from, to, 1)).toBe(false);
+    const carries = (time: number, from: number, to: number) => backlog.carriesAtOnce(time * s, from, to, 1);
+    expect([carries(0.5, 1, 2), carries(2, 1, 2), carries(1.5, 3, 2), carries(1.5, 1, 3)]).toEqual(
+      Array(4).fill(false),
+    );
     expect([300, 200, 199].map((bytes) => backlog.carriesAtOnce(1.5 * s, 1, 2, bytes))).toEqual([true, false, true]);
   });
 });
 
 test.for([
-  [
-    2,
-    [
-      [1, 1],
-      [2, 6],
-    ],
-  ],
-  [
-    2.5,
-    [
-      [1, 1],
-      [2, 2],
-      [2.5, 4],
-    ],
-  ],
-])("series.csv of a run of %d s has each time once, and all bytes", ([end, expected]) => {
+  [2, [1, 2], [1, 6]],
+  [2.5, [1, 2, 2.5], [1, 2, 4]],
+])("series.csv of a run of %d s has each time once, and all bytes", ([end, times, bytes]) => {
   const probe = probeOf();
   for (const time of [0, 1, 2]) probe.wireMessage(time * s, 1, bare(2 ** time), 2);
   probe.ended(end * s);
@@ -194,7 +174,6 @@ test.for([
     membership: { series: [] },
     connections: { series: [] },
   };
-  expect([...seriesTable({ runs: [{ seed: 1, measurements }] }).rows].map((row) => [row[1] / s, row[6]])).toEqual(
-    expected,
-  );
+  const rows = [...seriesTable({ runs: [{ seed: 1, measurements }] }).rows];
+  expect([rows.map((row) => row[1] / s), rows.map((row) => row[6])]).toEqual([times, bytes]);
 });

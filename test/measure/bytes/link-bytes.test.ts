@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { Random } from "../../../src/kernel/random.ts";
 import { LinkBytes } from "../../../src/measure/bytes/link-bytes.ts";
+import { NodeSums } from "../../../src/measure/bytes/node-sums.ts";
 
 test.each([3, 200, 1024, 2500])("the sums by pair are exact among %i nodes, through merges and growth", (nodes) => {
   const random = new Random("links");
@@ -15,4 +16,12 @@ test.each([3, 200, 1024, 2500])("the sums by pair are exact among %i nodes, thro
   links.forEach((from, to, bytes) => void visited.push([`${from} ${to}`, bytes]));
   expect([visited.length, new Map(visited).size]).toEqual([expected.size, expected.size]);
   expect(visited.filter(([pair, bytes]) => expected.get(pair) !== bytes)).toEqual([]);
+});
+
+test("the sums are exact across batches, whenever they are read", () => {
+  const sums = new NodeSums(3);
+  for (let amount = 1; amount <= 2000; amount++) sums.add(amount % 2 === 0 ? 1 : 3, amount);
+  expect([...sums.sums()]).toEqual([1_001_000, 0, 1_000_000]);
+  sums.add(2, 7);
+  expect([...sums.sums()]).toEqual([1_001_000, 7, 1_000_000]);
 });

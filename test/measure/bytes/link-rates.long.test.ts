@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { modules } from "../modules.ts";
 import { reportOf } from "../support.ts";
 
 /** 1 Mbit/s. */
@@ -15,7 +14,7 @@ describe.for([
   ["gossipsim", large],
   [{ module: "./flood.mjs" }, small],
 ])("an overload of %j", ([protocol, item]) => {
-  const overloaded = (network: object) => reportOf({ ...pair, protocol, network, workload: [item] }, modules).metrics;
+  const overloaded = (network: object) => reportOf({ ...pair, protocol, network, workload: [item] }).metrics;
 
   test.for(["unlimited", "64 kB"])("fills a link between sites, and no more, with a buffer of %s", (buffer) => {
     const links = [{ between: ["a", "b"], rate: "1 Mbit/s" }];
@@ -54,10 +53,7 @@ test.for(["1 s", "20 s"])("busy shares leave out a warm-up of %s", (warmup) => {
   expect(uplink.busyShare).toBeCloseTo(metrics["bytes.wirePerSecondPerNode.max"] / rate, 2);
 
   // The receiver works for 90 ms on each of ten messages a second.
-  const slow = reportOf(
-    { ...busy, protocol: { module: "./flood.mjs" }, host: { processing: { message: "90 ms" } } },
-    modules,
-  );
+  const slow = reportOf({ ...busy, protocol: { module: "./flood.mjs" }, host: { processing: { message: "90 ms" } } });
   expect(slow.metrics["processor.busy.max"]).toBeCloseTo(0.9, 2);
   expect(slow.measurements.saturated).toMatchObject([{ kind: "processor", busyShare: expect.closeTo(0.9, 2) }]);
 });

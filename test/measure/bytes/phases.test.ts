@@ -49,16 +49,10 @@ it.each([
   [{ kind: "churn" }, [1, 3]],
 ])("with a fault of %j the regime changes at %j", (fault, regimeChanges) => {
   const scenario = { measure: {}, network: { keepalive: { silence: 4 } }, faults: [{ at: 1, ...fault }, { at: 3 }] };
-  expect(
-    runPhases(
-      { scenario },
-      {
-        faults: [
-          { from: 1, to: 2 },
-          { from: 3, to: null },
-        ],
-      },
-    ),
-  ).toMatchObject({ unnoticed: 8, faultChanges: [1, 2, 3], regimeChanges });
+  const faults = [
+    { from: 1, to: 2 },
+    { from: 3, to: null },
+  ];
+  expect(runPhases({ scenario }, { faults })).toMatchObject({ unnoticed: 8, faultChanges: [1, 2, 3], regimeChanges });
   expect(runPhases({ scenario }, { faults: [] }).regimeChanges).toEqual([]);
 });

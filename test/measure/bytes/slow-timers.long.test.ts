@@ -180,15 +180,8 @@ describe("a service that gains a slow timer", () => {
   test.for(["47s", "1min", "5min"])("has the steady rate of a long run with a period of %s", async (period) => {
     const command = commandIn(folderWith(files));
     const rate = async (...args) => {
-      const { out } = await command(
-        "run",
-        "--json",
-        "--seed",
-        "1",
-        "--set",
-        `workload.0.options.every=${period}`,
-        ...args,
-      );
+      const every = ["--set", `workload.0.options.every=${period}`];
+      const { out } = await command("run", "--json", "--seed", "1", ...every, ...args);
       return rateOf(JSON.parse(out).runs[0]);
     };
     expect(Math.abs((await rate()) / (await rate("--set", "duration=40min")) - 1)).toBeLessThan(0.03);
@@ -197,10 +190,8 @@ describe("a service that gains a slow timer", () => {
   test("runs all seeds and sides for one duration, whatever the number of threads", async () => {
     const folder = folderWith(files);
     const command = commandIn(folder);
-    const [one, two] = [
-      await command("run", "--json", "--jobs", "1", ...minute),
-      await command("run", "--json", "--jobs", "2", ...minute),
-    ];
+    const one = await command("run", "--json", "--jobs", "1", ...minute);
+    const two = await command("run", "--json", "--jobs", "2", ...minute);
     expect(two.out).toBe(one.out);
     const { scenario, runs } = JSON.parse(one.out);
     expect(runs.map(({ measurements }) => measurements.endTime)).toEqual(Array(5).fill(scenario.duration));
@@ -245,10 +236,7 @@ describe("a service that gains a slow timer", () => {
       host.every("1 s", () => node.addInfo(`a:${node.id}`, 1));
       host.every(period, nothing);
     };
-    const [fast, slow] = [
-      { app: appWith("1 s"), baseline },
-      { app: appWith("40 s"), baseline },
-    ];
+    const [fast, slow] = ["1 s", "40 s"].map((period) => ({ app: appWith(period), baseline }));
     await assertScenario(scenario, { ...fast, update: true });
     await expect(assertScenario(scenario, slow)).rejects.toThrow("too short for a timer");
     await expect(simulateAll(scenario, slow)).rejects.toThrow("too short for a timer");

@@ -183,13 +183,8 @@ test("uptime gives the mean number of live nodes, the start of four in five, and
   for (const node of [1, 3, 9]) uptime.nodeDown(60, node);
   expect([uptime.meanIn({ from: 15, to: 25 }), uptime.meanIn({ from: 50, to: 70 })]).toEqual([1.5, 4]);
   expect([10, 20, 60, 61].map((time) => uptime.mostUpSince(time))).toEqual([0, 10, 40, 50]);
-  expect([[1], [3, 1], [2], [9], null].map((nodes) => uptime.lastRunning(nodes))).toEqual([
-    55,
-    60,
-    Infinity,
-    0,
-    Infinity,
-  ]);
+  const lastRunning = [[1], [3, 1], [2], [9], null].map((nodes) => uptime.lastRunning(nodes));
+  expect(lastRunning).toEqual([55, 60, Infinity, 0, Infinity]);
 });
 
 test("nodes that restart as a fault ends warm up again, but not those that start later", () => {

@@ -79,10 +79,8 @@ describe("an application's own period", { tags: "slow" }, () => {
   });
 
   test("is not steady if its bursts grow, or if the run shows too few of them", () => {
-    expect([metricsOf(60, { grows: 500 }), metricsOf(30, { every: 20 })].map((one) => one["steady.needs"])).toEqual([
-      null,
-      null,
-    ]);
+    expect(metricsOf(60, { grows: 500 })["steady.needs"]).toBeNull();
+    expect(metricsOf(30, { every: 20 })["steady.needs"]).toBeNull();
   });
 });
 

@@ -6,9 +6,11 @@ import { buildReport } from "../../../src/report/run/report.ts";
 import { runHeading, runMethod } from "../../../src/report/run/summary/rows.ts";
 import { runScorecard } from "../../../src/report/run/summary/run-scorecard.ts";
 import fc, { cases } from "../../property.ts";
+import { ring, star } from "../support.ts";
 
 const [s, KiB] = [1e9, 1024];
 const lan = { sites: { latency: "1 ms" } };
+const onLan = (cluster: object, workload: object[]) => ({ version: 2, cluster, network: lan, workload });
 const released = { name: "old", protocol: { preset: "cockroach-25.4" } };
 
 function shown(fields: object, options = {}) {
@@ -16,18 +18,10 @@ function shown(fields: object, options = {}) {
   const run = simulate(scenario, options);
   const report = buildReport(scenario, [run]);
   const { rows, sentences } = runScorecard(report);
-  const cells = Object.fromEntries(
-    rows.filter(({ isDetail }) => !isDetail).map(({ label, cells }) => [label, cells[0]]),
-  );
-  const all = Object.fromEntries(rows.map(({ label, cells }) => [label, cells[0]]));
-  return {
-    ...run,
-    cells,
-    all,
-    sentences,
-    heading: `${runHeading(report)}\n${runMethod(report)}`,
-    verdicts: report.verdicts,
-  };
+  const byLabel = (some) => Object.fromEntries(some.map(({ label, cells }) => [label, cells[0]]));
+  const cells = byLabel(rows.filter(({ isDetail }) => !isDetail));
+  const heading = `${runHeading(report)}\n${runMethod(report)}`;
+  return { ...run, cells, all: byLabel(rows), sentences, heading, verdicts: report.verdicts };
 }
 
 test("the table adds up over the window in its heading, and the warm-up has the other bytes", async () => {
@@ -108,7 +102,7 @@ describe("a steady rate", () => {
 
   test("includes faults that recur until the end, and no others", () => {
     const fault = { at: "20 s", every: "30 s", crash: 2, restart: "2 s" };
-    const fields = { version: 2, cluster: { nodes: 3, overlay: "star" }, network: lan, workload: [blob] };
+    const fields = onLan(star(3), [blob]);
     const steady = (faults: object[]) => shown({ ...fields, faults }).metrics["steady.wirePerSecond"];
     const longRun = shown({ ...fields, faults: [fault], duration: "620 s", measure: { from: "20 s" } }).all["all nodes"]
       .value;
@@ -118,7 +112,7 @@ describe("a steady rate", () => {
 
   test("includes endless churn", () => {
     const faults = [{ at: "10 s", churn: { every: "1 min", down: "2 s" } }];
-    const fields = { version: 2, cluster: { nodes: 3, overlay: "star" }, network: lan, workload: [blob], faults };
+    const fields = { ...onLan(star(3), [blob]), faults };
     const { all, metrics } = shown({ ...fields, duration: "6010 s", measure: { from: "10 s", bin: "10 s" } });
     expect(metrics["steady.wirePerSecond"] / all["all nodes"].value).toBeCloseTo(1, 1);
   });
@@ -132,13 +126,7 @@ describe("a steady rate", () => {
       ],
     ],
   ])("is measured over whole cycles of long, endless faults: %j", (faults) => {
-    const scenario = defineScenario({
-      version: 2,
-      cluster: { nodes: 4, overlay: "ring" },
-      network: lan,
-      workload: [blob],
-      faults,
-    });
+    const scenario = defineScenario({ ...onLan(ring(4), [blob]), faults });
     expect((scenario.duration / s - 10) % 60).toBe(0);
     expect(simulate(scenario).measurements.bytes.steady.to).toBe(scenario.duration);
   });
@@ -149,7 +137,7 @@ describe("a steady rate", () => {
       { name: "late", nodes: 2, startDelay: "40 s" },
     ];
     const workload = [{ key: "big:{node}", from: "all", every: "1 s", size: "10 KiB", ...times }];
-    const { metrics } = shown({ version: 2, cluster: { groups, overlay: "star" }, network: lan, workload });
+    const { metrics } = shown(onLan({ groups, overlay: "star" }, workload));
     // Each of four values crosses three links a second.
     expect(metrics["steady.bytesPerSecond"] / (4 * 3 * 10 * KiB)).toBeCloseTo(1, 1);
   });
@@ -198,7 +186,7 @@ test.each(["cockroach-2.0", "cockroach-25.4"])("%s keeps its members for hours",
 });
 
 describe("the warm-up", () => {
-  const plain = { version: 2, cluster: { nodes: 6 }, network: lan, workload: [] };
+  const plain = onLan({ nodes: 6 }, []);
 
   test("gives the times of an application that writes only at its start, and labels them", () => {
     const { cells, all } = shown(plain, { app: (node) => void node.addInfo(`hello:${node.id}`, 1) });
@@ -273,7 +261,7 @@ test("first answers are near those of a careful experiment", () => {
 
 test("the window covers what a test or an app writes before the scenario's first update", async () => {
   const workload = [{ key: "k", from: 2, at: "20 s", size: "1 B" }];
-  const fields = { version: 2, cluster: { nodes: 6, overlay: "star" }, network: lan, workload };
+  const fields = onLan(star(6), workload);
   const value = "x".repeat(50_000);
   const simulation = await Simulation.start(fields);
   await simulation.advance("5 s");
@@ -297,12 +285,6 @@ test("a monthly figure names a fault that came too early for a healthy rate", ()
 
 test("a new key a second is 60 a minute, whoever publishes it", () => {
   const workload = [{ key: "news:{seq}", from: "random", every: "1 s", size: "10 B" }];
-  const { metrics } = shown({
-    version: 2,
-    duration: "60 s",
-    cluster: { nodes: 100, overlay: "star" },
-    network: lan,
-    workload,
-  });
+  const { metrics } = shown({ ...onLan(star(100), workload), duration: "60 s" });
   expect(metrics["readable.growth"] / 60).toBeCloseTo(1, 1);
 });

@@ -22,13 +22,7 @@ test("updates, background and start-up add up to all bytes sent, and follow the 
   const fault = fc.constantFrom(
     { crash: 2, restart: "2 s" },
     { pause: 1, for: "3 s" },
-    {
-      partition: [
-        [1, 2],
-        [3, 4, 5, 6],
-      ],
-      for: "4 s",
-    },
+    { partition: [["1-2"], ["3-6"]], for: "4 s" },
     { degrade: { nodes: 3, loss: "20 %", duplicate: "10 %" }, for: "5 s" },
   );
   const drawn = fc.record({

@@ -34,6 +34,10 @@ const every = (host, period, action) =>
     every(host, period, action);
   });
 
+/** Floods, and sends 10 B of background to a neighbour every second. */
+const pinging = flood({ more: (host) => every(host, second, () => host.send(host.neighbours[0], null, 10)) });
+const together = { within: "0 s" };
+
 function runOf(fields, protocol = flood()) {
   const written = { version: 2, name: "costs", cluster: { nodes: 7, overlay: "tree" }, network: lan, workload: [once] };
   return withKindMetrics(simulate(defineScenario({ ...written, ...fields }), { protocol }));
@@ -43,12 +47,8 @@ const copy = 20 + 100 + udp;
 
 describe("an update that crosses each link of a tree once", () => {
   test("costs one datagram for each link, whatever else is sent and however long the run is", () => {
-    const pinging = flood({ more: (host) => every(host, second, () => host.send(host.neighbours[0], null, 10)) });
     for (const duration of ["15 s", "150 s"]) {
-      const { metrics } = runOf(
-        { duration, cluster: { nodes: 7, overlay: "tree", start: { within: "0 s" } } },
-        pinging,
-      );
+      const { metrics } = runOf({ duration, cluster: { nodes: 7, overlay: "tree", start: together } }, pinging);
       expect(metrics["bytes.wirePerUpdate"]).toBe(6 * copy);
       expect(metrics["steady.backgroundWirePerSecond"]).toBe(7 * (10 + udp));
       expect(metrics["workload.recurs"]).toBe(0);
@@ -149,7 +149,7 @@ describe("an update that crosses each link of a tree once", () => {
 });
 
 describe("with anti-entropy", () => {
-  const pair = { cluster: { nodes: 2, overlay: "line", start: { within: "0 s" } } };
+  const pair = { cluster: { nodes: 2, overlay: "line", start: together } };
   const resending = flood({
     more: (host, held) =>
       every(host, second, () => {
@@ -227,7 +227,6 @@ describe("with a second copy three seconds after the first", () => {
   });
 
   test("a silence that outlasts every timer of the protocol shows the whole cost", () => {
-    const pinging = flood({ more: (host) => every(host, second, () => host.send(host.neighbours[0], null, 10)) });
     expect(runOf({ duration: "7 s", workload: [{ ...once, at: "5 s" }] }, pinging).censored).toBeUndefined();
   });
 });
@@ -249,13 +248,10 @@ test("a reply without an update is background, even if it acknowledges one", () 
 });
 
 describe("the forms of a kind of key", () => {
-  const formsOf = (workload) =>
-    Object.fromEntries(
-      runOf({ duration: "20 s", workload }).measurements.bytes.costs.byKind[0].forms.map(({ pattern, bytes }) => [
-        pattern,
-        bytes / 6 - 20 - udp,
-      ]),
-    );
+  function formsOf(workload) {
+    const [{ forms }] = runOf({ duration: "20 s", workload }).measurements.bytes.costs.byKind;
+    return Object.fromEntries(forms.map(({ pattern, bytes }) => [pattern, bytes / 6 - 20 - udp]));
+  }
   const often = { key: "k:{node}", from: [1, 2], every: "1 s", size: "100 B" };
 
   test.for([
@@ -276,7 +272,7 @@ describe("on a saturated link", () => {
       {
         warmup: "5 s",
         duration: "45 s",
-        cluster: { nodes: 2, overlay: "line", start: { within: "0 s" } },
+        cluster: { nodes: 2, overlay: "line", start: together },
         network: { ...lan, host: { up } },
         workload: [{ key: "news:{seq}", from: 1, at: "5 s", ...item }],
       },
@@ -384,7 +380,7 @@ describe("after a warm-up of 5 s", () => {
       });
     },
   });
-  const cluster = { nodes: 2, overlay: "line", start: { within: "0 s" } };
+  const cluster = { nodes: 2, overlay: "line", start: together };
   const runWith = (workload, more = {}) =>
     runOf({ warmup: "5 s", duration: "20 s", cluster, workload, ...more }, beating);
   const at = (seconds, key, bytes) => ({ key, from: 1, at: `${seconds} s`, size: `${bytes - 20 - udp} B` });
@@ -409,11 +405,8 @@ describe("after a warm-up of 5 s", () => {
         host.after(time, () => node.addInfo(key, time));
     };
     const fields = { version: 2, name: "app", warmup: "5 s", duration: "8 s", cluster: { nodes: 2 }, network: lan };
-    const {
-      updates,
-      perUpdate,
-      byKind: [a, b],
-    } = simulate(defineScenario(fields), { app }).measurements.bytes.costs;
+    const { updates, perUpdate, byKind } = simulate(defineScenario(fields), { app }).measurements.bytes.costs;
+    const [a, b] = byKind;
     expect([a.count, a.early, b.count, b.early]).toEqual([1, undefined, 1, 1]);
     expect([perUpdate.bytes, updates]).toEqual([a.bytes, Math.round(a.bytes + b.bytes)]);
   });
@@ -449,15 +442,13 @@ describe("after a warm-up of 5 s", () => {
   });
 });
 
+const setSlowTimer = (host) => host.after(300 * second, () => {});
+
 test.for([
-  ["outlasts the run", (host) => host.after(300 * second, () => {}), false],
-  ["was cancelled", (host) => host.after(300 * second, () => {}).cancel(), true],
-  [
-    "has stood for over half of the run",
-    (host) => host.after(8 * second, () => host.after(300 * second, () => {})),
-    false,
-  ],
-  ["was set late, like a timeout", (host) => host.after(11 * second, () => host.after(300 * second, () => {})), true],
+  ["outlasts the run", setSlowTimer, false],
+  ["was cancelled", (host) => setSlowTimer(host).cancel(), true],
+  ["has stood for over half of the run", (host) => host.after(8 * second, () => setSlowTimer(host)), false],
+  ["was set late, like a timeout", (host) => host.after(11 * second, () => setSlowTimer(host)), true],
 ])("rates are steady unless a timer may hide traffic: one that %s", ([, setTimer, isSteady]) => {
   const more = (host) => {
     every(host, second, () => host.send(3 - host.id, null, 10));

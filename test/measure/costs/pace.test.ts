@@ -19,13 +19,11 @@ function timer(period: number, phase: number): number[] {
 
 test("timers count as the window over their period, whatever their phases and the order of their updates", async () => {
   const timers = fc.tuple(fc.integer({ min: 200, max: 14_000 }), fc.double({ min: 0, max: 0.999, noNaN: true }));
-  await fc.assert(
-    fc.property(fc.array(timers, { minLength: 1, maxLength: 4 }), (all) => {
-      const expected = all.reduce((sum, [period]) => sum + 30_000 / period, 0);
-      expect(countOf(...all.map(([period, phase]) => timer(period, phase).reverse()))).toBeCloseTo(expected);
-    }),
-    { numRuns: 30 },
-  );
+  const property = fc.property(fc.array(timers, { minLength: 1, maxLength: 4 }), (all) => {
+    const expected = all.reduce((sum, [period]) => sum + 30_000 / period, 0);
+    expect(countOf(...all.map(([period, phase]) => timer(period, phase).reverse()))).toBeCloseTo(expected);
+  });
+  await fc.assert(property, { numRuns: 30 });
 });
 
 test.for([0, 10])("bursts of three updates, %i ms apart, count as three timers", (spacing) => {

@@ -74,18 +74,13 @@ describe("a replayed window of a run", () => {
 
   it("does not hide a failure of the run", () => {
     const { cluster, ...rest } = worlds["with a crash"]!();
-    const broken = {
-      ...rest,
-      cluster: {
-        ...cluster,
-        join: {
-          kind: "nodes" as const,
-          get nodes(): number[] {
-            throw new RangeError("broken");
-          },
-        },
+    const join = {
+      kind: "nodes",
+      get nodes(): number[] {
+        throw new RangeError("broken");
       },
     };
+    const broken = { ...rest, cluster: { ...cluster, join } };
     expect(() => replayWindow(broken, 1, "counted", everything)).toThrow(RangeError);
   });
 });

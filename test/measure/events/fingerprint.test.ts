@@ -1,13 +1,15 @@
 import { expect, test } from "vitest";
 import { fingerprint } from "../../../src/measure/events/fingerprint.ts";
 import type { FaultEffect } from "../../../src/simulation/faults/fault-effect.ts";
-import { dialled, hungUp, message, relayed, version } from "../rig.ts";
+import { dialled, hungUp, message, pairsOf, relayed, version } from "../rig.ts";
 
-const digestOf = (effect: FaultEffect, active = true) => {
+function of(name: string, ...event: unknown[]) {
   const probe = fingerprint();
-  probe.fault!(1, effect, active);
+  probe[name](...event);
   return probe.digest();
-};
+}
+
+const digestOf = (effect: FaultEffect, active = true) => of("fault", 1, effect, active);
 
 test("covers every field of a fault, including fractions and infinity", () => {
   const reach = { kind: "nodes", nodes: [1] } as const;
@@ -54,20 +56,9 @@ test("tells apart events that differ in one field, in both halves of the digest"
       ["a", Number.NaN],
     ],
   };
-  const of = (name: string, ...event: unknown[]) => {
-    const probe = fingerprint();
-    probe[name](...event);
-    return probe.digest();
-  };
+  const timesAndNodes = pairsOf(`0-1 0-2 1-1 ${2 ** 32}-1`);
   const digests = Object.entries(events).flatMap(([name, all]) =>
-    all.flatMap((rest) =>
-      [
-        [0, 1],
-        [0, 2],
-        [1, 1],
-        [2 ** 32, 1],
-      ].map((at) => of(name, ...at, ...rest)),
-    ),
+    all.flatMap((rest) => timesAndNodes.map((at) => of(name, ...at, ...rest))),
   );
   expect(new Set(digests.flatMap((digest) => digest.match(/.{8}/g))).size).toBe(2 * digests.length);
   // Of a wire message only the total counts.

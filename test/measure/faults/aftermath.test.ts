@@ -2,7 +2,6 @@ import { describe, expect, test } from "vitest";
 import { sumBy } from "../../../src/kernel/sum.ts";
 import { faultLines, sentenceOf } from "../../../src/report/run/faults/fault-lines.ts";
 import { namedBy } from "../../report/run/causes/named.ts";
-import { modules } from "../modules.ts";
 import { s } from "../rig.ts";
 import { measured, reportOf, scenarioOf } from "../support.ts";
 
@@ -110,16 +109,13 @@ test.for([{ degrade: { nodes: 2, loss: "1 %" } }, { partition: [[2], "rest"] }])
 );
 
 test("new updates are fast again, but those of a partition stay incomplete", slow, () => {
-  const report = reportOf(
-    {
-      ...lan,
-      protocol: { module: "./flood.mjs" },
-      cluster: { nodes: 3, overlay: "line" },
-      workload: news("m:{seq}", 1),
-      faults: [{ at: "15.5 s", for: "15 s", partition: [[3], "rest"] }],
-    },
-    modules,
-  );
+  const report = reportOf({
+    ...lan,
+    protocol: { module: "./flood.mjs" },
+    cluster: { nodes: 3, overlay: "line" },
+    workload: news("m:{seq}", 1),
+    faults: [{ at: "15.5 s", for: "15 s", partition: [[3], "rest"] }],
+  });
   expect(sentenceOf(faultLines(report)[0])).toMatch(/for 15 s: 15 updates stayed incomplete/);
   expect(report.metrics["recovery.dissemination"]).toBeNull();
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { faultsProbe, recoveryFrom } from "../../../src/measure/faults/faults.ts";
 import { SpreadWatch } from "../../../src/measure/faults/spread-watch.ts";
+import { pairsOf } from "../rig.ts";
 
 const changes = [
   { time: 101, complete: false },
@@ -19,11 +20,7 @@ const record = {
 
 describe("recovery from a fault", () => {
   it("ends when membership, connections and dissemination are back to normal", () => {
-    expect(recoveryFrom(200, record)).toEqual({
-      membership: 30,
-      connections: 60,
-      dissemination: 47,
-    });
+    expect(recoveryFrom(200, record)).toEqual({ membership: 30, connections: 60, dissemination: 47 });
   });
 
   it("takes no time if nothing was disturbed", () => {
@@ -67,64 +64,36 @@ describe("recovery from a fault", () => {
 });
 
 describe("dissemination is back to normal", () => {
-  /** Versions, by publication and time to all nodes, in the order in which they arrive. */
-  const recoveries = (
-    faults: readonly { from: number; to: number }[],
-    spreads: readonly (readonly [number, number])[],
-  ) => {
+  /** `faults` and `versions` are spans of time. That of a version lasts until it has reached all nodes. */
+  function recoveries(faults: string, versions: string) {
     const watch = new SpreadWatch();
     const events = [
-      ...faults.flatMap(({ from, to }, index) => [
+      ...pairsOf(faults).flatMap(([from, to], index) => [
         { time: from, happen: () => watch.faultBegan(from) },
         { time: to, happen: () => watch.faultEnded(to, index) },
       ]),
-      ...spreads.map(([publishedAt, took]) => {
-        const time = publishedAt + took;
-        return { time, happen: () => watch.spread(time, { publishedAt, took }) };
-      }),
+      ...pairsOf(versions).map(([publishedAt, time]) => ({
+        time,
+        happen: () => watch.spread(time, { publishedAt, took: time - publishedAt }),
+      })),
     ];
     for (const { happen } of events.sort((a, b) => a.time - b.time)) happen();
-    return faults.map((_, index) => watch.recoveredAt(index));
-  };
+    return pairsOf(faults).map((_, index) => watch.recoveredAt(index));
+  }
 
   it("when the first version after the fault is no slower than the 99th percentile before it", () => {
-    const spreads = [
-      [10, 8],
-      [50, 5],
-      [99, 130],
-      [205, 30],
-      [240, 7],
-      [260, 3],
-    ] as const;
-    expect(recoveries([{ from: 100, to: 200 }], spreads)).toEqual([247]);
+    expect(recoveries("100-200", "10-18 50-55 99-229 205-235 240-247 260-263")).toEqual([247]);
   });
 
   it("judged in the order of publication, not of arrival", () => {
-    const spreads = [
-      [10, 9],
-      [201, 8],
-      [203, 1],
-    ] as const;
-    expect(recoveries([{ from: 100, to: 200 }], spreads)).toEqual([209]);
+    expect(recoveries("100-200", "10-19 201-209 203-204")).toEqual([209]);
   });
 
   it("infos that arrive at the moment of the fault count as before it, also with several faults", () => {
-    const spreads = [
-      [90, 10],
-      [110, 9],
-      [160, 30],
-      [210, 10],
-      [310, 25],
-    ] as const;
-    const faults = [
-      { from: 100, to: 150 },
-      { from: 195, to: 300 },
-      { from: 400, to: 410 },
-    ];
-    expect(recoveries(faults, spreads)).toEqual([220, 335, null]);
+    expect(recoveries("100-150 195-300 400-410", "90-100 110-119 160-190 210-220 310-335")).toEqual([220, 335, null]);
   });
 
   it("never, if there is no earlier version to compare with", () => {
-    expect(recoveries([{ from: 5, to: 20 }], [[30, 5]])).toEqual([null]);
+    expect(recoveries("5-20", "30-35")).toEqual([null]);
   });
 });

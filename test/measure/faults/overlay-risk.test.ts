@@ -6,6 +6,7 @@ import { formatOverlayFacts } from "../../../src/report/run/summary/overlay-fact
 import { rowsFor } from "../../../src/report/scorecard/rows.ts";
 import { standingOf } from "../../../src/report/scorecard/standing.ts";
 import fc, { cases } from "../../property.ts";
+import { pairsOf } from "../rig.ts";
 import { reportOf, scenarioOf } from "../support.ts";
 
 const update = { key: "k", from: 1, at: "2 s", size: "100 B" };
@@ -22,8 +23,7 @@ test.each([
   ["two triangles, the node that they share", 5, "1-2 2-3 3-1 3-4 4-5 5-3", { node: 3, cutOff: 2 }],
   ["a ring, none", 4, "1-2 2-3 3-4 4-1", { node: 1, cutOff: 0 }],
 ])("the crash that splits most is, in %s", (_, nodes, edges, worst) => {
-  const links = edges.split(" ").map((edge) => edge.split("-").map(Number));
-  expect(worstCrash(nodes, links)).toEqual(worst);
+  expect(worstCrash(nodes, pairsOf(edges))).toEqual(worst);
 });
 
 describe("the worst single crash", () => {
@@ -80,15 +80,8 @@ describe("copies", () => {
   });
 
   test("a value in fragments is one copy", () => {
-    expect(
-      copiesIn(
-        fieldsOf(undefined, 2, {
-          duration: "7 s",
-          protocol: { preset: "gossipsim" },
-          workload: [{ ...update, at: "5 s", size: "500 KiB" }],
-        }),
-      ),
-    ).toBe(1);
+    const workload = [{ ...update, at: "5 s", size: "500 KiB" }];
+    expect(copiesIn(fieldsOf(undefined, 2, { duration: "7 s", protocol: { preset: "gossipsim" }, workload }))).toBe(1);
   });
 
   test.each([
@@ -105,11 +98,8 @@ describe("copies", () => {
       workload: [update, { ...update, key: "later", at: "3.5 s" }],
       faults: [{ at: "3 s", crash: 3 }],
     });
-    expect([{}, { from: "3 s" }, { keys: "k" }].map((measure) => copiesIn({ ...fields, measure }))).toEqual([
-      5 / 3,
-      1,
-      2,
-    ]);
+    const copies = [{}, { from: "3 s" }, { keys: "k" }].map((measure) => copiesIn({ ...fields, measure }));
+    expect(copies).toEqual([5 / 3, 1, 2]);
     const limits = {
       "infos.copies": [
         { keys: "later", max: 1 },
@@ -118,12 +108,8 @@ describe("copies", () => {
       ],
       "overlay.cutOff": { max: 0 },
     };
-    expect(reportOf({ ...fields, expect: limits }).measurements.expected.map(({ value }) => value)).toEqual([
-      1,
-      2,
-      3 / 2,
-      0,
-    ]);
+    const { expected } = reportOf({ ...fields, expect: limits }).measurements;
+    expect(expected.map(({ value }) => value)).toEqual([1, 2, 3 / 2, 0]);
   });
 });
 

@@ -43,13 +43,8 @@ describe.each([
 });
 
 test("a handful of updates gives figures, but no verdict", () => {
-  const report = reportOf({
-    ...lan,
-    ...news("3 s"),
-    seeds: 10,
-    duration: "40 s",
-    faults: [{ at: "15 s", ...harmless }],
-  });
+  const faults = [{ at: "15 s", ...harmless }];
+  const report = reportOf({ ...lan, ...news("3 s"), seeds: 10, duration: "40 s", faults });
   const [line] = faultLines(report);
   expect(line.isLasting).toBe(false);
   expect(sentenceOf(line)).toMatch(/too few updates to judge their times in \d of 10 seeds \(p75/);

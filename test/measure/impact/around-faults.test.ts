@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { AroundFaultsLog } from "../../../src/measure/impact/around-faults.ts";
-import { s } from "../rig.ts";
+import { pairsOf, s } from "../rig.ts";
 
 /** A fault whose figures all follow from its times. `closed` is in seconds. */
 const fault = (from: number, to: number, closed: number | null) => ({
@@ -25,11 +25,7 @@ function around(faults, updates: number[][], wire: number[] = []) {
 
 test("before is before the first fault, after is after the last, and between them the worst counts", () => {
   // The longest update begins after both faults, and the next longest outlasts the first by 3 s.
-  const updates = [
-    [11, 17],
-    [31, 34],
-    [40, 50],
-  ];
+  const updates = pairsOf("11-17 31-34 40-50");
   expect(around([fault(10, 14, 1), fault(30, 32, null)], updates)).toMatchObject({
     updateTime: { before: 10, after: 32 },
     wireRateBefore: 100,

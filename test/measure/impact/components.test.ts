@@ -19,22 +19,20 @@ test("components follow any sequence of added and removed edges", async () => {
     fc.tuple(node, node).filter(([a, b]) => a !== b),
     fc.nat(),
   );
-  await fc.assert(
-    fc.property(fc.array(change, { minLength: 20, maxLength: 60 }), (changes) => {
-      const components = new Components();
-      const edges: [number, number][] = [];
-      for (const one of nodes) components.add(one);
-      for (const next of changes) {
-        if (typeof next !== "number") {
-          edges.push(next);
-          components.connect(...next);
-        } else for (const edge of edges.splice(next % (edges.length || 1), 1)) components.disconnect(...edge);
-        const sizes = sizesOf(edges);
-        expect([components.count, components.outside]).toEqual([sizes.length, nodes.length - Math.max(...sizes)]);
-      }
-    }),
-    { numRuns: 30 },
-  );
+  const property = fc.property(fc.array(change, { minLength: 20, maxLength: 60 }), (changes) => {
+    const components = new Components();
+    const edges: [number, number][] = [];
+    for (const one of nodes) components.add(one);
+    for (const next of changes) {
+      if (typeof next !== "number") {
+        edges.push(next);
+        components.connect(...next);
+      } else for (const edge of edges.splice(next % (edges.length || 1), 1)) components.disconnect(...edge);
+      const sizes = sizesOf(edges);
+      expect([components.count, components.outside]).toEqual([sizes.length, nodes.length - Math.max(...sizes)]);
+    }
+  });
+  await fc.assert(property, { numRuns: 30 });
 });
 
 test("the largest component follows added and removed nodes, and is the earlier of two equal ones", () => {

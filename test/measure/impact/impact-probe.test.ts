@@ -15,74 +15,40 @@ const phases = { endTime: 1000, quiet: [{ from: 250, to: 1000 }], settle: 50, un
 /** The 100 ns before each end are steady, at a rate that tells which end it was. */
 const steadyBefore = ({ to }) => ({ traffic: { from: to - 100, to, bytesPerSecond: to } });
 
-/** `faults` has the source, start and end of each. */
+// The two sources of faults. `times` has the start and, if there is one, the end.
+const crashed = (...times: number[]) => ({ source: 0, effect: crash(2), times });
+const split = (...times: number[]) => ({ source: 1, effect: partition([1], [2]), times });
+
 function impactsOf(
-  faults: number[][],
+  faults: ReturnType<typeof crashed | typeof split>[],
   { steadyIn = steadyBefore, window = everything, act = (_impact, _trace) => {} } = {},
 ) {
   const log = new FaultLog(scenario);
   const impact = impactProbes({ scenario, hasOverlay: true }, conditionsWith(log), window, null);
   const trace = fanOut([log, ...impact.probes]);
   start(trace, [1, 2]);
-  for (const [source, ...times] of faults) {
-    const effect = source === 0 ? crash(2) : partition([1], [2]);
+  for (const { source, effect, times } of faults)
     for (const [index, time] of times.entries()) trace.fault(time, effect, index === 0, source);
-  }
   act(impact, trace);
-  const faultChanges = faults.flatMap(([, ...times]) => times);
+  const faultChanges = faults.flatMap(({ times }) => times);
   return impact.impacts({ ...phases, faultChanges }, steadyIn, () => ({ wire: 0 }), []);
 }
 
 test("only a run that can have faults gets probes", () => {
-  expect(
-    impactProbes({ scenario: clusterOf(2) }, conditionsWith(new FaultLog(scenario)), everything, null).probes,
-  ).toEqual([]);
-  expect(
-    impactProbes({ scenario: clusterOf(2), isStepped: true }, conditionsWith(new FaultLog(scenario)), everything, null)
-      .probes,
-  ).not.toEqual([]);
+  const conditions = conditionsWith(new FaultLog(scenario));
+  const probesOf = (driver) => impactProbes({ scenario: clusterOf(2), ...driver }, conditions, everything, null).probes;
+  expect(probesOf({})).toEqual([]);
+  expect(probesOf({ isStepped: true })).not.toEqual([]);
 });
 
 test.for([
-  [
-    "the cluster settles between them",
-    [
-      [0, 200, 210],
-      [1, 400],
-    ],
-    ["200 400 false", "400 1000 false"],
-  ],
-  [
-    "it does not",
-    [
-      [0, 200, 210],
-      [1, 220],
-    ],
-    ["200 1000 true", "200 1000 false"],
-  ],
-  [
-    "they begin together",
-    [
-      [0, 200],
-      [1, 200],
-    ],
-    ["200 1000 false", "200 1000 false"],
-  ],
-  [
-    "one ends as the next begins",
-    [
-      [0, 200, 400],
-      [1, 400],
-    ],
-    ["200 1000 true", "400 1000 false"],
-  ],
+  ["the cluster settles between them", [crashed(200, 210), split(400)], ["200 400 false", "400 1000 false"]],
+  ["it does not", [crashed(200, 210), split(220)], ["200 1000 true", "200 1000 false"]],
+  ["they begin together", [crashed(200), split(200)], ["200 1000 false", "200 1000 false"]],
+  ["one ends as the next begins", [crashed(200, 400), split(400)], ["200 1000 true", "400 1000 false"]],
   [
     "one recurs",
-    [
-      [0, 200, 210],
-      [0, 220, 230],
-      [0, 400],
-    ],
+    [crashed(200, 210), crashed(220, 230), crashed(400)],
     ["200 400 false", "200 400 false", "200 1000 false"],
   ],
 ])("faults are compared by the nearest steady states when %s", ([, faults, expected]) => {
@@ -92,10 +58,7 @@ test.for([
 });
 
 test("a steady rate is preferred to a nearer provisional one, which is only reported as observed", () => {
-  const faults = [
-    [0, 200],
-    [1, 400],
-  ];
+  const faults = [crashed(200), split(400)];
   const steadyIn = (span) => ({ ...steadyBefore(span), ...(span.to < 1000 && { unsteady: {} }) });
   expect(impactsOf(faults, { steadyIn })).toMatchObject([
     { source: 0, nodes: [2], traffic: { before: null, after: 1000 }, observedTraffic: { before: 200, after: 1000 } },
@@ -121,7 +84,7 @@ function latencyOf(after: (number | null)[], { from = 900, isAlone = false, ...o
     if (isAlone) trace.nodeDown(200, 2);
     for (const took of after) publish(from, took);
   };
-  return impactsOf([[0, 200]], { act, ...options })[0].spread;
+  return impactsOf([crashed(200)], { act, ...options })[0].spread;
 }
 const lost = Array(5).fill(null);
 

@@ -8,14 +8,8 @@ const scenario = clusterOf(5);
 
 /** A line in which each node has dialled the next. */
 function line(of = scenario) {
-  const watch = new OverlayWatch(
-    of,
-    new Map(),
-    new CutOffWatch(
-      () => undefined,
-      () => false,
-    ),
-  );
+  const [noNeighbours, noDeadRoutes] = [() => undefined, () => false];
+  const watch = new OverlayWatch(of, new Map(), new CutOffWatch(noNeighbours, noDeadRoutes));
   const { probe } = watch;
   start(probe, ids(5));
   for (const node of ids(4)) connect(probe, 0, node, node + 1);

@@ -2,17 +2,10 @@ import { describe, expect, test } from "vitest";
 import { formatDuration } from "../../../src/kernel/units.ts";
 import { faultLines, sentenceOf } from "../../../src/report/run/faults/fault-lines.ts";
 import { s } from "../rig.ts";
-import { reportOf } from "../support.ts";
+import { latestReportOf } from "../support.ts";
 
 const struck = (protocol: string, fault: object, more = {}) =>
-  reportOf({
-    version: 2,
-    nodes: 10,
-    protocol,
-    network: { latency: "1 ms" },
-    faults: [{ at: "20 s", ...fault }],
-    ...more,
-  });
+  latestReportOf({ nodes: 10, protocol, network: { latency: "1 ms" }, faults: [{ at: "20 s", ...fault }], ...more });
 const lineOf = (report) => sentenceOf(faultLines(report)[0]);
 
 describe.for(["gossipsim", "memberlist-lan"])("with %s", (protocol) => {
@@ -34,12 +27,8 @@ describe.for(["gossipsim", "memberlist-lan"])("with %s", (protocol) => {
     const halves = { partition: [["1-5"], ["6-10"]] };
     const { metrics, censored = [] } = struck(protocol, halves, { duration: "150 s" });
     expect(censored).not.toContain("fault.noticed");
-    const [before, after] = [-1e6, 1e6].map(
-      (offset) =>
-        struck(protocol, halves, { duration: `${20 * s + metrics["fault.noticed"] + offset} ns` }).metrics[
-          "membership.share"
-        ],
-    );
+    const shareAt = (time: number) => struck(protocol, halves, { duration: `${time} ns` }).metrics["membership.share"];
+    const [before, after] = [-1e6, 1e6].map((offset) => shareAt(20 * s + metrics["fault.noticed"] + offset));
     expect(after).toBeCloseTo(0.5, 9);
     expect(before).toBeGreaterThan(after);
   });

@@ -98,14 +98,8 @@ describe.each(["application", "module", "program"])("the logs of the %s agree wi
       "s.yaml": JSON.stringify({ ...world.scenario, duration: `${end} ms` }),
     });
     const simulate = async (...more: string[]) => {
-      const command = [
-        join(repository, "dist/bundle/gossipsim.js"),
-        "run",
-        "s.yaml",
-        "--allow-code",
-        "--no-charts",
-        "--no-html",
-      ];
+      const program = join(repository, "dist/bundle/gossipsim.js");
+      const command = [program, "run", "s.yaml", "--allow-code", "--no-charts", "--no-html"];
       const { code, out, err } = await run(folder, "node", [...command, ...more]);
       expect(code, err.slice(-500)).toBe(0);
       return out + err;

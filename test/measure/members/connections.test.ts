@@ -49,22 +49,15 @@ test("the overlay lists what servers hold, and its diameter is that of the live 
   const probe = connectivityProbe({ nodes: 4, bin: 10 });
   expect(probe.measurement().overlay.diameter).toBeNull();
   start(probe, ids(4));
-  for (const event of [
-    [1, 3, 4],
-    [10, 3, 2],
-    [11, 1, 2],
-    [12, 4, 1],
-  ])
-    connect(probe, ...event);
+  connect(probe, 1, 3, 4);
+  connect(probe, 10, 3, 2);
+  connect(probe, 11, 1, 2);
+  connect(probe, 12, 4, 1);
   probe.nodeDown(25, 1);
   probe.ended(45);
   const { overlay, series, opened } = probe.measurement();
-  expect([opened, overlay.edges.join(" "), overlay.diameter, overlay.degrees]).toEqual([
-    4,
-    "1,2 3,2 3,4",
-    2,
-    [1, 2, 2, 1],
-  ]);
+  expect([opened, overlay.edges.join(" ")]).toEqual([4, "1,2 3,2 3,4"]);
+  expect(overlay).toMatchObject({ diameter: 2, degrees: [1, 2, 2, 1] });
   expect(series.map(({ time, open }) => `${time}: ${open}`)).toEqual(["10: 2", "20: 4", "30: 3", "40: 3", "45: 3"]);
 });
 

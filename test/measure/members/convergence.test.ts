@@ -22,25 +22,13 @@ test("the share known is recorded when it turns, when it has moved by a 200th, a
   probe.nodeDown(6, 1);
   probe.ended(9);
   const { series, ...rest } = probe.measurement();
-  expect(series.slice(1).map(({ time, share }) => `${time}: ${Math.round(225 * share)}`)).toEqual([
-    "1: 225",
-    "2: 224",
-    "4: 222",
-    "6: 225",
-    "9: 225",
-  ]);
-  expect([rest, completions]).toEqual([
-    {
-      time: 1,
-      complete: true,
-      down: 1,
-      changes: [
-        { time: 2, complete: false },
-        { time: 6, complete: true },
-      ],
-    },
-    [1],
-  ]);
+  const points = series.slice(1).map(({ time, share }) => `${time}: ${Math.round(225 * share)}`);
+  expect(points).toEqual(["1: 225", "2: 224", "4: 222", "6: 225", "9: 225"]);
+  const changes = [
+    { time: 2, complete: false },
+    { time: 6, complete: true },
+  ];
+  expect([rest, completions]).toEqual([{ time: 1, complete: true, down: 1, changes }, [1]]);
 });
 
 test.for([

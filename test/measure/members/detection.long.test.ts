@@ -5,11 +5,8 @@ import { second } from "../../../src/kernel/time.ts";
 import { run } from "../../running.ts";
 import { measured, smallWorld } from "../support.ts";
 
-const down = (restart: string) =>
-  smallWorld().faults.map((fault) => ({ ...fault, restart: restart === "" ? null : 3 * second }));
-
 it("a dead node is detected when its last peer has lost the connection, and when its liveness record is out of date", () => {
-  const scenario = { ...smallWorld(), faults: down("") } as ReturnType<typeof smallWorld>;
+  const scenario = { ...smallWorld(), faults: smallWorld().faults.map((fault) => ({ ...fault, restart: null })) };
   const died = 8 * second;
   const { detection } = measured(scenario).measurements;
   const ends: Record<number, number> = { 5: died, 6: died };

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import { detectionProbe } from "../../../src/measure/members/detection.ts";
 import { detectionAccount, detectionTimes } from "../../../src/measure/members/detection-account.ts";
+import { ViewsProbe } from "../../../src/measure/members/views.ts";
 import { summarize } from "../../../src/measure/stats/statistics.ts";
-import { connect, hungUp, ids, relayed, start, version } from "../rig.ts";
+import { connect, hungUp, ids, pairsOf, relayed, start, version } from "../rig.ts";
 
 function cluster(nodes = 3) {
   const cases: object[] = [];
@@ -14,13 +15,7 @@ function cluster(nodes = 3) {
 
 test("an outage is detected when the last connection of the last peer has closed", () => {
   const { probe, cases, waits } = cluster(4);
-  for (const [client, server] of [
-    [1, 3],
-    [2, 3],
-    [3, 2],
-    [4, 3],
-  ])
-    connect(probe, 1, client, server);
+  for (const [client, server] of pairsOf("1-3 2-3 3-2 4-3")) connect(probe, 1, client, server);
   probe.connection(5, 4, hungUp(3));
   probe.nodeDown(10, 3);
   probe.connection(11, 1, hungUp(3));
@@ -28,24 +23,17 @@ test("an outage is detected when the last connection of the last peer has closed
   probe.connection(13, 2, { type: "culled", peerId: 3 });
   for (const time of [14, 15]) probe.connection(time, 2, { type: "left", peerId: 3 });
   probe.ended(99);
-  expect([waits("connections"), waits("liveness"), waits("returned"), probe.undetected()]).toEqual([
-    ["4 noticed"],
-    [],
-    [],
-    0,
-  ]);
+  expect(waits("connections")).toEqual(["4 noticed"]);
+  expect([waits("liveness"), waits("returned"), probe.undetected()]).toEqual([[], [], 0]);
   expect(cases).toEqual([{ time: 14, took: 4, what: { type: "connection", nodes: [2, 3] } }]);
 });
 
 test("peers that go down need not detect it, and come back without connections", () => {
   const { probe, waits } = cluster();
   for (const client of [1, 2]) connect(probe, 1, client, 3);
-  for (const [time, node] of [
-    [10, 3],
-    [12, 1],
-    [15, 2],
-  ])
-    probe.nodeDown(time, node);
+  probe.nodeDown(10, 3);
+  probe.nodeDown(12, 1);
+  probe.nodeDown(15, 2);
   start(probe, [1, 3], 20);
   probe.nodeDown(23, 3);
   expect(waits("connections")).toEqual(["0 noticed", "5 noticed", "0 noticed", "0 noticed"]);
@@ -59,11 +47,8 @@ test("what nobody noticed is reversed by a restart, or open at the end", () => {
   for (const node of [2, 3]) probe.nodeDown(10, node);
   start(probe, [3], 14);
   probe.ended(20);
-  expect([waits("connections"), waits("returned"), probe.undetected()]).toEqual([
-    ["4 reversed", "10 open"],
-    ["6 open"],
-    3,
-  ]);
+  expect(waits("connections")).toEqual(["4 reversed", "10 open"]);
+  expect([waits("returned"), probe.undetected()]).toEqual([["6 open"], 3]);
 });
 
 test.for(["stored", "nodeDown"])(
@@ -120,24 +105,13 @@ test.for([
   ["returned", 6, "open", false, "missed"],
 ])("a wait for '%s' of %i that is %s (strict: %s) counts as %s", ([kind, time, end, isStrict, state]) => {
   const waits = { connections: [], dead: [], returned: [], liveness: [{ time, end }], [kind]: [{ time, end }] };
-  expect(detectionAccount(waits, { ...deadlines, isStrict })).toEqual({
-    deadline: 10,
-    owed: 1,
-    done: 0,
-    underWay: 0,
-    missed: 0,
-    excused: 0,
-    [state]: 1,
-  });
+  const counts = { owed: 1, done: 0, underWay: 0, missed: 0, excused: 0, [state]: 1 };
+  expect(detectionAccount(waits, { ...deadlines, isStrict })).toEqual({ deadline: 10, ...counts });
 });
 
 test("an unfinished wait raises the reported times, but the judged ones only after its deadline", () => {
-  const times = (...open: number[]) =>
-    detectionTimes(
-      { dead: [{ time: 4, end: "noticed" }, ...open.map((time) => ({ time, end: "open" }))] },
-      "dead",
-      deadlines,
-    );
+  const waitsOf = (open: number[]) => [{ time: 4, end: "noticed" }, ...open.map((time) => ({ time, end: "open" }))];
+  const times = (...open: number[]) => detectionTimes({ dead: waitsOf(open) }, "dead", deadlines);
   const censored = ["mean", "p90", "p99", "max"];
   expect(times(4).reported).toEqual(summarize([4]));
   expect(times(10)).toMatchObject({
@@ -147,4 +121,42 @@ test("an unfinished wait raises the reported times, but the judged ones only aft
   });
   expect(times(11).judged).toMatchObject({ p50: 4, max: 11, censored });
   expect(times(11, 6).reported).toMatchObject({ p50: 6, mean: 7.5, censored: ["mean", "p50", "p90", "p99", "max"] });
+});
+
+const observers = [2, 3, 4, 5, 6];
+
+const detectors = {
+  views() {
+    const probe = new ViewsProbe(6);
+    for (const node of [1, ...observers]) probe.nodeUp(0, node);
+    for (const node of observers) probe.viewChanged(0, node, 1, "alive");
+    return { probe, notice: (time: number, node: number) => probe.viewChanged(time, node, 1, "dead") };
+  },
+  connections() {
+    const probe = detectionProbe();
+    for (const node of [1, ...observers]) probe.nodeUp(0, node);
+    for (const node of observers) probe.connection(0, node, { type: "accepted", peerId: 1 });
+    return { probe, notice: (time: number, node: number) => probe.connection(time, node, { type: "left", peerId: 1 }) };
+  },
+};
+
+test.each([
+  ["views", false],
+  ["views", true],
+  ["connections", false],
+] as const)("by %s, three of four surviving observers notice (the node returns: %s)", (kind, returns) => {
+  const { probe, notice } = detectors[kind]();
+  expect(probe.notices.measurement()).toEqual({});
+  probe.nodeDown(100, 1);
+  probe.nodeDown(105, 6);
+  notice(110, 2);
+  notice(130, 3);
+  notice(130, 4);
+  if (returns) probe.nodeUp(150, 1);
+  probe.ended(200);
+  expect(probe.notices.measurement().noticed).toEqual([
+    { time: 10, share: 0.25 },
+    { time: 30, share: 0.75 },
+    { time: returns ? 50 : 100, share: 0.75 },
+  ]);
 });

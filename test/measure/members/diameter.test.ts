@@ -33,12 +33,10 @@ describe("the diameter of the overlay", () => {
       const node = fc.integer({ min: 1, max: nodes });
       return fc.tuple(fc.constant(nodes), fc.array(fc.tuple(node, node), { maxLength: 30 }));
     });
-    await fc.assert(
-      fc.property(graph, ([nodes, edges]) => {
-        expect(exactDiameter(nodes, edges)).toBe(byFloyd(nodes, edges));
-      }),
-      { seed: 1 },
-    );
+    const property = fc.property(graph, ([nodes, edges]) => {
+      expect(exactDiameter(nodes, edges)).toBe(byFloyd(nodes, edges));
+    });
+    await fc.assert(property, { seed: 1 });
   });
 
   it("is exact when most nodes need no search of their own", async () => {
@@ -49,13 +47,11 @@ describe("the diameter of the overlay", () => {
       );
       return fc.tuple(fc.constant(nodes), parents, fc.array(fc.tuple(node, node), { maxLength: 20 }));
     });
-    await fc.assert(
-      fc.property(tree, ([nodes, parents, more]) => {
-        const edges = [...parents.map((parent, index) => [index + 2, parent] as const), ...more];
-        expect(exactDiameter(nodes, edges)).toBe(byFloyd(nodes, edges));
-      }),
-      { seed: 1 },
-    );
+    const property = fc.property(tree, ([nodes, parents, more]) => {
+      const edges = [...parents.map((parent, index) => [index + 2, parent] as const), ...more];
+      expect(exactDiameter(nodes, edges)).toBe(byFloyd(nodes, edges));
+    });
+    await fc.assert(property, { seed: 1 });
   });
 
   it("is exact when every node needs a search, and these take several rounds", () => {
@@ -77,13 +73,10 @@ describe("the diameter of the overlay", () => {
 });
 
 it("the diameter is found wherever its ends lie among the ids", () => {
-  for (let shift = 0; shift < 80; shift++)
-    expect(
-      exactDiameter(
-        80,
-        line(80).map((edge) => edge.map((node) => 1 + ((node + shift) % 80))),
-      ),
-    ).toBe(79);
+  for (let shift = 0; shift < 80; shift++) {
+    const edges = line(80).map((edge) => edge.map((node) => 1 + ((node + shift) % 80)));
+    expect(exactDiameter(80, edges)).toBe(79);
+  }
 });
 
 it.each([

@@ -7,38 +7,40 @@ import { formatImpact } from "../../../src/report/run/faults/fault-lines.ts";
 import { allVerdicts } from "../../../src/report/run/report.ts";
 import { namedBy } from "../../report/run/causes/named.ts";
 import { modules } from "../modules.ts";
-import { reportOf } from "../support.ts";
+import { barbellOf, latestReportOf, line, reportOf, ring, star, tree } from "../support.ts";
 
-/** One update from node 1 at 10 s, which each node passes on once. */
-const floodReport = (fields: object) =>
-  reportOf(
-    {
-      version: 2,
-      duration: "30 s",
-      network: { sites: { latency: "5 ms" } },
-      protocol: { module: "./flood.mjs" },
-      workload: [{ key: "k", from: 1, at: "10 s", size: "100 B" }],
-      ...fields,
-    },
-    modules,
-  );
+const cockroach = { preset: "cockroach-25.4" };
+const network = { sites: { latency: "5 ms" } };
 
-const linkDown = (a: number, b: number, at: string, more = {}) => ({ at, linkDown: { between: [a, b] }, ...more });
+/** A workload of one update from node 1 at 10 s. */
+const oneUpdate = (changes = {}) => [{ key: "k", from: 1, at: "10 s", size: "100 B", ...changes }];
+const flooding = { duration: "30 s", protocol: { module: "./flood.mjs" }, workload: oneUpdate() };
 
+/** One update, which each node passes on once. */
+const floodReport = (fields: object) => latestReportOf({ ...flooding, network, ...fields });
+
+/** The same update under CockroachDB's protocol, whose connections last. */
+const cockroachReport = (cluster: object, faults: readonly object[], more = {}) =>
+  floodReport({ protocol: cockroach, cluster, faults, ...more });
+
+const linkDown = <End>(a: End, b: End, at: string, more = {}) => ({ at, linkDown: { between: [a, b] }, ...more });
+
+const accountsIn = ({ runs }) => runs.map(({ measurements }) => measurements.dissemination.account);
+const timesToAll = ({ runs }) => runs.map(({ metrics }) => metrics["dissemination.t100.max"]);
 const defectsIn = ({ runs, scenario }) => defectsOf(runs, scenario).map(({ metric }) => metric);
 
 describe("a split after the last update", () => {
-  const [line, ring] = ["line", "ring"].map((overlay) => ({ nodes: 6, overlay }));
   const halves = { partition: [["1-3"], ["4-6"]] };
-  const protocols = { cockroach: { preset: "cockroach-25.4" }, flood: { module: "./flood.mjs" } };
+  const healAll = { at: "20 s", heal: "all" };
+  const protocols = { cockroach, flood: { module: "./flood.mjs" } };
 
   describe.each(Object.entries(protocols))("of %s", (_, protocol) => {
     test.for([
-      [ring, [{ at: "15 s", ...halves }], [0]],
+      [ring(6), [{ at: "15 s", ...halves }], [0]],
       [{ nodes: 6 }, [{ at: "29 s", ...halves }], [0]],
-      [line, [{ at: "29 s", crash: 3 }], [0]],
-      [line, [{ at: "15 s", pause: 6 }], [0]],
-      [ring, [linkDown(1, 4, "14 s"), linkDown(2, 3, "15 s"), linkDown(5, 6, "20 s")], [1, 2]],
+      [line(6), [{ at: "29 s", crash: 3 }], [0]],
+      [line(6), [{ at: "15 s", pause: 6 }], [0]],
+      [ring(6), [linkDown(1, 4, "14 s"), linkDown(2, 3, "15 s"), linkDown(5, 6, "20 s")], [1, 2]],
     ] as const)("is broken if it is permanent: %j, %j", ([cluster, faults, blamed]) => {
       const report = floodReport({ protocol, cluster, faults });
       expect(report.metrics).toMatchObject({ "dissemination.delivered": 1, connected: 0 });
@@ -47,16 +49,10 @@ describe("a split after the last update", () => {
     });
 
     test.for([
-      [ring, [linkDown(2, 3, "15 s")]],
-      [line, [{ at: "15 s", crash: 6 }]],
-      [
-        ring,
-        [
-          { at: "15 s", ...halves },
-          { at: "20 s", heal: "all" },
-        ],
-      ],
-      [ring, [{ at: "15 s", for: "8 s", every: "10 s", ...halves }]],
+      [ring(6), [linkDown(2, 3, "15 s")]],
+      [line(6), [{ at: "15 s", crash: 6 }]],
+      [ring(6), [{ at: "15 s", ...halves }, healAll]],
+      [ring(6), [{ at: "15 s", for: "8 s", every: "10 s", ...halves }]],
     ] as const)("is not broken, and has no cause, if a path remains or returns: %j, %j", ([cluster, faults]) => {
       const report = floodReport({ protocol, cluster, faults });
       expect([defectsIn(report), whyUnconverged(report)]).toEqual([[], null]);
@@ -69,7 +65,7 @@ describe("a split after the last update", () => {
     { partition: { from: [4], to: [3] } },
     { partition: { from: "4-6", to: "1-3" } },
   ])("is broken if datagrams have no way in one direction: %j", (fault) => {
-    const report = floodReport({ cluster: line, faults: [{ at: "15 s", ...fault }] });
+    const report = floodReport({ cluster: line(6), faults: [{ at: "15 s", ...fault }] });
     expect([report.metrics.connected, defectsIn(report)]).toEqual([0, ["recovery.split"]]);
     expect(namedBy(report).faults).toEqual([0]);
   });
@@ -79,13 +75,13 @@ describe("a split after the last update", () => {
       { at: "15 s", linkDown: { from: 4, to: 3 } },
       { at: "15 s", linkDown: { from: 6, to: 5 } },
     ];
-    const report = floodReport({ cluster: ring, faults });
+    const report = floodReport({ cluster: ring(6), faults });
     expect([report.metrics.connected, defectsIn(report), whyUnconverged(report)]).toEqual([1, [], null]);
   });
 
   test("is not broken while it may yet heal", () => {
     const faults = [{ at: "15 s", for: "15 s", ...halves }];
-    const report = floodReport({ protocol: protocols.cockroach, cluster: ring, faults });
+    const report = cockroachReport(ring(6), faults);
     expect([report.measurements.isSplit, defectsIn(report), whyUnconverged(report)]).toEqual([true, [], null]);
   });
 });
@@ -95,7 +91,7 @@ describe("the line of a fault", () => {
 
   test("counts only the updates on whose way it lay, and the cause names both cuts of a ring", () => {
     const report = floodReport({
-      cluster: { nodes: 8, overlay: "ring" },
+      cluster: ring(8),
       faults: [
         { at: "6 s", for: "2 s", pause: 4 },
         linkDown(2, 3, "9 s", { for: "3 s" }),
@@ -110,16 +106,15 @@ describe("the line of a fault", () => {
   test("counts an update for the cuts on both sides of its publisher", () => {
     const faults = [linkDown(1, 2, "9 s", { for: "3 s" }), linkDown(4, 5, "9 s", { for: "3 s" })];
     const workload = [{ key: "k", from: 3, at: "10 s", size: "100 B" }];
-    expect(blamed(floodReport({ cluster: { nodes: 5, overlay: "line" }, workload, faults }))).toEqual([1, 1]);
+    expect(blamed(floodReport({ cluster: line(5), workload, faults }))).toEqual([1, 1]);
   });
 });
 
 describe("a node that restarts", () => {
   test("has an update delivered when it gets a newer one after its return", { tags: "slow" }, () => {
-    const { metrics, measurements } = reportOf({
-      version: 2,
-      cluster: { nodes: 12, overlay: "tree" },
-      network: { sites: { latency: "5 ms" } },
+    const { metrics, measurements } = latestReportOf({
+      cluster: tree(12),
+      network,
       workload: [{ key: "load:{node}", from: "all", every: "1 s", size: "100 B" }],
       faults: [{ at: "10 s", stop: "all", each: "3 s", restart: "2 s" }],
     });
@@ -134,51 +129,32 @@ describe("a node that restarts", () => {
     ["12 s", { missed: 0, done: 4 }],
     ["9.5 s", { missed: 1, done: 3 }],
   ] as const)("from %s on misses an update of 10 s only if it never had it", ([at, account]) => {
-    const { measurements } = floodReport({
-      cluster: { nodes: 5, overlay: "line" },
-      faults: [{ at, crash: 5, restart: "1 s", every: "3 s", times: 2 }],
-    });
+    const faults = [{ at, crash: 5, restart: "1 s", every: "3 s", times: 2 }];
+    const { measurements } = floodReport({ cluster: line(5), faults });
     expect(measurements.dissemination.account).toMatchObject(account);
     expect(measurements.dissemination.catchUp.censored).toContain("max");
   });
 });
 
 describe("across a bottleneck", { tags: "slow" }, () => {
-  /** Two cliques with one link between them. */
-  const barbell = (half: number, more: object = {}, module = "./push.mjs") => {
-    const [left, right] = [`1-${half}`, `${half + 1}-${2 * half}`];
-    return reportOf(
-      {
-        version: 2,
-        protocol: { module, options: { interval: "1 s" } },
-        cluster: {
-          nodes: 2 * half,
-          overlay: {
-            edges: [
-              [left, left],
-              [right, right],
-              [half, half + 1],
-            ],
-          },
-        },
-        workload: [{ key: "news", from: 1, size: "100 B" }],
-        ...more,
-      },
-      modules,
-    );
-  };
-  const accountsOf = ({ runs }) => runs.map(({ measurements }) => measurements.dissemination.account);
+  const barbell = (more: object, module = "./push.mjs") =>
+    latestReportOf({
+      protocol: { module, options: { interval: "1 s" } },
+      cluster: { nodes: 40, overlay: barbellOf(40) },
+      workload: [{ key: "news", from: 1, size: "100 B" }],
+      ...more,
+    });
 
   test.each(["./push.mjs", "./pull.mjs"])("%s is slow, and loses nothing", (module) => {
-    const accounts = accountsOf(barbell(20, { seeds: 20 }, module));
+    const accounts = accountsIn(barbell({ seeds: 20 }, module));
     expect(accounts).toMatchObject(Array(20).fill({ done: 39, missed: 0 }));
     // The link is tried once in 20 rounds, so about every fourth seed outlasts the 34 s of the deadline.
     expect(accounts.some(({ late }) => late > 0)).toBe(true);
   });
 
   test("an update that outlasts the wait is missed", () => {
-    const report = barbell(20, { faults: [{ at: "0 s", degrade: { between: [20, 21], loss: "99.99 %" } }] });
-    expect(accountsOf(report)).toMatchObject([{ done: 19, underWay: 0, missed: 20, inVain: { hasGivenUp: true } }]);
+    const report = barbell({ faults: [{ at: "0 s", degrade: { between: [20, 21], loss: "99.99 %" } }] });
+    expect(accountsIn(report)).toMatchObject([{ done: 19, underWay: 0, missed: 20, inVain: { hasGivenUp: true } }]);
     expect(report.metrics["dissemination.delivered"]).toBe(19 / 39);
     expect(report.measurements.dissemination.cdf.at(-1).share).toBeCloseTo(19 / 39);
   });
@@ -186,7 +162,7 @@ describe("across a bottleneck", { tags: "slow" }, () => {
   describe.each(["./push.mjs", "./register.mjs"])("the states of %s", (module) => {
     const converge = { expect: { invariants: "converge" } };
     const broken = (more: object) =>
-      barbell(20, { ...converge, ...more }, module).runs.map(({ measurements }) => measurements.invariants?.text);
+      barbell({ ...converge, ...more }, module).runs.map(({ measurements }) => measurements.invariants?.text);
     const lossy = (loss: string) => [{ at: "0 s", degrade: { between: [20, 21], loss } }];
 
     test("are compared once the update has arrived", () => {
@@ -212,22 +188,18 @@ describe("across a bottleneck", { tags: "slow" }, () => {
     { crash: 21 },
     { pause: 20 },
   ])("with %j the update is lost, and the run does not wait beyond its deadline", (fault) => {
-    const [{ done, underWay, missed, closedAt, deadline }] = accountsOf(
-      barbell(20, { faults: [{ at: "1 s", ...fault }] }),
-    );
+    const [{ done, underWay, missed, closedAt, deadline }] = accountsIn(barbell({ faults: [{ at: "1 s", ...fault }] }));
     expect([done < 20, underWay, missed > 18]).toEqual([true, 0, true]);
     expect(closedAt).toBeLessThan(5e9 + 1.1 * deadline);
   });
 
   test("a cut of the way back does not stop it", () => {
     const faults = [{ at: "1 s", partition: { from: "21-40", to: "1-20" } }];
-    expect(accountsOf(barbell(20, { seeds: 8, faults }))).toMatchObject(Array(8).fill({ missed: 0 }));
+    expect(accountsIn(barbell({ seeds: 8, faults }))).toMatchObject(Array(8).fill({ missed: 0 }));
   });
 });
 
 describe("a slow update is not lost", { tags: "slow" }, () => {
-  const network = { sites: { latency: "5 ms" } };
-  const line = (nodes: number) => ({ nodes, overlay: "line" });
   const push = (interval: string) => ({ module: "./push.mjs", options: { interval } });
   const degrade = (how: object) => ({ at: "4 s", degrade: { between: [2, 3], ...how } });
   const once = (at: string, size: string) => [{ key: "k", from: 1, at, size }];
@@ -235,9 +207,7 @@ describe("a slow update is not lost", { tags: "slow" }, () => {
     { key: "k:{seq}", from: 1, at: "5 s", burst: { count, spacing }, size },
   ];
   const accountsOf = (fields: object) =>
-    reportOf({ version: 2, duration: "20 s", network, cluster: line(4), ...fields }, modules).runs.map(
-      ({ measurements }) => measurements.dissemination.account,
-    );
+    accountsIn(latestReportOf({ duration: "20 s", network, cluster: line(4), ...fields }));
   const slow = (node: number, factor: string) => ({ at: "4 s", slow: { node, factor } });
 
   test.for(
@@ -328,11 +298,10 @@ describe("a slow update is not lost", { tags: "slow" }, () => {
 
 describe("where a thin link breaks connections", { tags: "slow" }, () => {
   const runsOf = (size: string, rate = "16 kbit/s") =>
-    reportOf({
-      version: 2,
+    latestReportOf({
       seeds: 6,
       cluster: { nodes: 6 },
-      network: { sites: { latency: "5 ms" } },
+      network,
       workload: [{ key: "a", from: 1, at: "12 s", size }],
       faults: [{ at: "10 s", degrade: { between: [["1-3"], ["4-6"]], rate } }],
     }).runs;
@@ -361,14 +330,13 @@ describe("a module's timer", () => {
       return { publish, receive(from, item) { if (!held) { host.deliver(item, from); publish(item); } } };
     } };`;
     const fields = {
-      version: 2,
       duration: `${at + 38} s`,
-      cluster: { nodes: 6, overlay: "line" },
+      cluster: line(6),
       protocol: { module: "./retry.mjs" },
       workload: [{ key: "a", from: 1, at: `${at} s`, size: "100 B" }],
       faults: [{ at: `${at - 2} s`, for: "5 s", partition: [["1-3"], ["4-6"]] }],
     };
-    return reportOf(fields, { "retry.mjs": code }).measurements.dissemination.account;
+    return latestReportOf(fields, { "retry.mjs": code }).measurements.dissemination.account;
   };
 
   test.for([
@@ -386,14 +354,14 @@ describe("a module's timer", () => {
 describe("a cause", () => {
   const config = [{ key: "config", from: 2, every: "1 s", size: "64 B" }];
   const once = [{ key: "k", from: 1, at: "6 s", size: "64 B" }];
-  const causeOf = (fields: object) => namedBy(reportOf({ version: 2, ...fields }, modules));
+  const causeOf = (fields: object) => namedBy(latestReportOf(fields));
   const flood = { protocol: { module: "./flood.mjs" }, workload: once };
   const onlyTheMiss = { faults: [], nodes: [2], keys: ["k"], settings: [] };
 
   test.each(["cockroach-25.4", "./flood.mjs"])("is a star's crashed hub, and no lossy link beside it: %s", (name) => {
     const cause = causeOf({
       protocol: name.endsWith(".mjs") ? { module: name } : { preset: name },
-      cluster: { nodes: 9, overlay: "star" },
+      cluster: star(9),
       network: {
         sites: { names: ["eu", "us", "ap"], latency: "40 ms", within: "0.5 ms" },
         links: [{ between: ["us", "ap"], loss: "20 %" }],
@@ -411,19 +379,12 @@ describe("a cause", () => {
       { at: "3 s", crash: 6 },
       { at: "5 s", for: "2 s", linkDown: { between: [3, 4] } },
     ];
-    expect(causeOf({ ...flood, cluster: { nodes: 6, overlay: "line" }, faults })).toMatchObject({
-      faults: [3],
-      nodes: [4],
-      keys: ["k"],
-    });
+    expect(causeOf({ ...flood, cluster: line(6), faults })).toMatchObject({ faults: [3], nodes: [4], keys: ["k"] });
   });
 
   test("is the copy that was lost before the node", () => {
     const faults = [{ at: "1 s", degrade: { between: [2, 3], loss: "99.999 %" } }];
-    expect(causeOf({ ...flood, cluster: { nodes: 5, overlay: "line" }, faults })).toMatchObject({
-      faults: [0],
-      nodes: [2, 3],
-    });
+    expect(causeOf({ ...flood, cluster: line(5), faults })).toMatchObject({ faults: [0], nodes: [2, 3] });
   });
 
   test("is left out if nobody sent the update, whatever the settings", () => {
@@ -455,10 +416,7 @@ describe("a cause", () => {
       { at: "1 s", linkDown: { from: 4, to: 3 } },
       { at: "5 s", for: "2 s", linkDown: { from: 3, to: 4 } },
     ];
-    expect(causeOf({ ...flood, cluster: { nodes: 5, overlay: "line" }, faults })).toMatchObject({
-      faults: [1],
-      nodes: [4],
-    });
+    expect(causeOf({ ...flood, cluster: line(5), faults })).toMatchObject({ faults: [1], nodes: [4] });
   });
 
   test("is the lost copy, and no cut that the update never got to", () => {
@@ -467,10 +425,7 @@ describe("a cause", () => {
       { at: "5 s", for: "3 s", degrade: { between: [4, 5], loss: "99.999 %" } },
     ];
     const workload = [{ ...once[0], from: 5 }];
-    expect(causeOf({ ...flood, workload, cluster: { nodes: 5, overlay: "line" }, faults })).toMatchObject({
-      faults: [1],
-      nodes: [1, 4, 5],
-    });
+    expect(causeOf({ ...flood, workload, cluster: line(5), faults })).toMatchObject({ faults: [1], nodes: [1, 4, 5] });
   });
 
   test.for([
@@ -485,24 +440,17 @@ describe("a cause", () => {
   });
 
   test("of a split is the cut that has just ended, and no short pause behind it", () => {
-    const report = reportOf({
-      version: 2,
-      duration: "30 s",
-      cluster: { nodes: 8, overlay: "tree" },
-      network: { sites: { latency: "5 ms" } },
-      workload: [],
-      faults: [
-        { at: "0 s", for: "29.99 s", linkDown: { from: 1, to: 2 } },
-        { at: "11 s", pause: 5, for: "2 s" },
-      ],
-    });
+    const faults = [
+      { at: "0 s", for: "29.99 s", linkDown: { from: 1, to: 2 } },
+      { at: "11 s", pause: 5, for: "2 s" },
+    ];
+    const report = latestReportOf({ duration: "30 s", cluster: tree(8), network, workload: [], faults });
     expect(namedBy(report).faults).toEqual([0]);
   });
 
   test("is not given for a ring that converges around a cut link", { tags: "slow" }, () => {
-    const report = reportOf({
-      version: 2,
-      cluster: { nodes: 30, overlay: "ring" },
+    const report = latestReportOf({
+      cluster: ring(30),
       network: { sites: { latency: "10 ms" } },
       workload: [{ key: "news", from: 1, every: "1 s", size: "100 B" }],
       faults: [{ at: "10 s", linkDown: { between: [1, 2] } }],
@@ -514,11 +462,7 @@ describe("a cause", () => {
 describe("overlapping faults on a line", () => {
   /** For each fault: the most nodes that it cut off, for how many whole seconds, and those that it still does. */
   const cutOffBy = (...faults: object[]) =>
-    floodReport({
-      protocol: { preset: "cockroach-25.4" },
-      cluster: { nodes: 10, overlay: "line" },
-      faults,
-    }).measurements.faults.map(
+    cockroachReport(line(10), faults).measurements.faults.map(
       ({ impact: { cutOff } }) => cutOff && [cutOff.nodes, Math.round(cutOff.longest / 1e9), cutOff.atEnd],
     );
 
@@ -546,12 +490,8 @@ test.for([
   [{ ttl: "3 s" }, [], { by: "expired", at: 15e9 }, { nodes: [2], settings: ["ttl"] }],
   [{}, [{ at: "16 s", crash: 1 }], { by: "originDown", at: 16e9 }, { nodes: [1, 2], settings: [] }],
 ] as const)("the cause says why an update did not outlast a partition: %j, %j", ([info, more, ended, named]) => {
-  const report = floodReport({
-    protocol: { preset: "cockroach-25.4" },
-    cluster: { nodes: 5, overlay: "ring" },
-    workload: [{ key: "k", from: 1, at: "12 s", size: "100 B", ...info }],
-    faults: [{ at: "10 s", for: "10 s", partition: [[1], ["2-5"]] }, ...more],
-  });
+  const faults = [{ at: "10 s", for: "10 s", partition: [[1], ["2-5"]] }, ...more];
+  const report = cockroachReport(ring(5), faults, { workload: oneUpdate({ at: "12 s", ...info }) });
   expect(report.measurements.dissemination.account.misses[0].ended).toEqual(ended);
   expect(namedBy(report)).toMatchObject({ faults: [0], keys: ["k"], ...named });
 });
@@ -579,7 +519,7 @@ test("a rumour whose rounds wait for a slow processor spreads as in a longer run
       warmup: "3 s",
       seeds: [287],
       protocol: { module: "./rumour.mjs", options: { interval: "500 ms" } },
-      cluster: { nodes: 9, overlay: "ring" },
+      cluster: ring(9),
       workload: [{ key: "a", from: 6, at: "9.5 s", size: "50 B" }],
       faults: [
         { partition: [[1], ["2-9"]], at: "12 s", for: "1 s" },
@@ -594,8 +534,8 @@ test.for([
     "a node redials behind its backlog",
     568,
     {
-      protocol: { preset: "cockroach-25.4" },
-      cluster: { nodes: 7, overlay: "star" },
+      protocol: cockroach,
+      cluster: star(7),
       network: { sites: { latency: "5 ms" }, loss: "20 %" },
       faults: [
         { slow: { node: 3, factor: "x200000" }, at: "13 s" },
@@ -612,16 +552,7 @@ test.for([
     1000,
     {
       protocol: { preset: "cockroach-2.0" },
-      cluster: {
-        nodes: 7,
-        overlay: {
-          edges: [
-            ["1-3", "1-3"],
-            ["4-7", "4-7"],
-            [3, 4],
-          ],
-        },
-      },
+      cluster: { nodes: 7, overlay: barbellOf(7) },
       network: { sites: { latency: "5 ms" }, loss: "20 %" },
       faults: [
         { slow: { node: 7, factor: "x500000" }, at: "15 s" },
@@ -643,7 +574,7 @@ test.for([
 
 test("a flood that only ever goes down a tree has lost what a cut dropped", () => {
   const { account } = floodReport({
-    cluster: { nodes: 15, overlay: "tree" },
+    cluster: tree(15),
     workload: [{ key: "k:{seq}", from: 1, at: "10 s", every: "1 s", phase: "fixed", size: "100 B" }],
     faults: [linkDown(1, 2, "9 s", { for: "1.5 s" })],
   }).measurements.dissemination;
@@ -653,15 +584,11 @@ test("a flood that only ever goes down a tree has lost what a cut dropped", () =
 describe("with rerouting, failed links", () => {
   const reportOn = (generate: string, faults: object[]) =>
     floodReport({
-      cluster: { nodes: 4, overlay: "line" },
+      cluster: line(4),
       network: { sites: { generate, count: 4, latency: "5 ms" }, reroute: "3 s" },
       faults,
     });
-  const down = (a: number, b: number, at: string, more = {}) => ({
-    at,
-    linkDown: { between: [`site-${a}`, `site-${b}`] },
-    ...more,
-  });
+  const down = (a: number, b: number, at: string, more = {}) => linkDown(`site-${a}`, `site-${b}`, at, more);
 
   test.for([
     ["line", [down(2, 3, "4 s")]],
@@ -684,7 +611,7 @@ test.each(["19 s", "20 s", "21 s"])("a catch-up ends with the write at 20 s in a
   const { catchUp } = floodReport({
     duration,
     warmup: "5 s",
-    cluster: { nodes: 4, overlay: "ring" },
+    cluster: ring(4),
     workload: [{ key: "k", from: 1, at: "5 s", every: "15 s", phase: "fixed", size: "100 B" }],
     faults: [{ crash: 2, at: "7 s", restart: "1 s" }],
   }).measurements.dissemination;
@@ -694,26 +621,14 @@ test.each(["19 s", "20 s", "21 s"])("a catch-up ends with the write at 20 s in a
 
 test("a cut that no datagram ran into is not blamed", () => {
   const silent = modules["flood.mjs"].replace("host.send(", "host.id !== 2 && host.send(");
-  const causeWith = (flood: string) =>
-    namedBy(
-      reportOf(
-        {
-          version: 2,
-          duration: "30 s",
-          protocol: { module: "./flood.mjs" },
-          cluster: { nodes: 3, overlay: "line" },
-          workload: [{ key: "k", from: 1, at: "10 s", size: "100 B" }],
-          faults: [linkDown(2, 3, "9 s", { for: "3 s" })],
-        },
-        { "flood.mjs": flood },
-      ),
-    );
+  const fields = { ...flooding, cluster: line(3), faults: [linkDown(2, 3, "9 s", { for: "3 s" })] };
+  const causeWith = (flood: string) => namedBy(latestReportOf(fields, { "flood.mjs": flood }));
   expect(causeWith(modules["flood.mjs"])).toMatchObject({ faults: [0], nodes: [3] });
   expect(causeWith(silent)).toMatchObject({ faults: [], nodes: [3] });
 });
 
 describe("a flood along a line", () => {
-  const cluster = { nodes: 6, overlay: "line" };
+  const cluster = line(6);
 
   test.for([
     ["k", "50 s", 0],
@@ -753,43 +668,31 @@ describe("a flood along a line", () => {
   test("has a link drawn as cut that drops only datagrams, unlike a protocol over TCP", () => {
     const faults = [{ at: "9 s", linkDown: { between: [2, 3], only: "udp" } }];
     const cutOf = (more: object) => floodReport({ cluster, faults, ...more }).measurements.topology.cut;
-    expect([cutOf({}).since, cutOf({ protocol: { preset: "cockroach-25.4" } })]).toEqual([[9e9], undefined]);
+    expect([cutOf({}).since, cutOf({ protocol: cockroach })]).toEqual([[9e9], undefined]);
   });
 });
 
 test("a star whose hub is due back from churn is not broken", () => {
-  const { runs, scenario, metrics } = floodReport({
-    duration: "90 s",
-    protocol: { preset: "cockroach-25.4" },
-    cluster: { nodes: 5, overlay: "star" },
-    faults: [{ at: "15 s", churn: { every: "1 s", down: "80 s", nodes: [1], keep: 0 } }],
-  });
-  expect([metrics.connected, defectsOf(runs, scenario)]).toEqual([1, []]);
+  const faults = [{ at: "15 s", churn: { every: "1 s", down: "80 s", nodes: [1], keep: 0 } }];
+  const report = cockroachReport(star(5), faults, { duration: "90 s" });
+  expect([report.metrics.connected, defectsIn(report)]).toEqual([1, []]);
 });
 
 test("a leaf's partition keeps all its updates, and none of the nodes that the hub cuts off", () => {
-  const { faults, dissemination } = floodReport({
-    duration: "60 s",
-    protocol: { preset: "cockroach-25.4" },
-    cluster: { nodes: 8, overlay: "star" },
-    workload: [{ key: "k", from: 2, every: "1 s", size: "100 B" }],
-    faults: [
-      { at: "10 s", partition: [[8], ["1-7"]] },
-      { at: "35 s", for: "2 s", pause: 1 },
-    ],
-  }).measurements;
+  const planned = [
+    { at: "10 s", partition: [[8], ["1-7"]] },
+    { at: "35 s", for: "2 s", pause: 1 },
+  ];
+  const workload = [{ key: "k", from: 2, every: "1 s", size: "100 B" }];
+  const { faults, dissemination } = cockroachReport(star(8), planned, { duration: "60 s", workload }).measurements;
   expect(faults.map(({ impact }) => impact.cutOff.nodes)).toEqual([1, 5]);
   expect(faults[0].impact.spread.incomplete).toBe(dissemination.incomplete);
 });
 
 test("a harmless fault is not blamed for the updates that a later cut stops", () => {
-  const { faults } = floodReport({
-    duration: "80 s",
-    protocol: { preset: "cockroach-25.4" },
-    cluster: { nodes: 6, overlay: "line" },
-    workload: [{ key: "k", from: 1, every: "1 s", size: "100 B" }],
-    faults: [{ at: "18 s", clock: { node: 5, offset: "100 ms" } }, linkDown(4, 5, "20 s")],
-  }).measurements;
+  const planned = [{ at: "18 s", clock: { node: 5, offset: "100 ms" } }, linkDown(4, 5, "20 s")];
+  const workload = [{ key: "k", from: 1, every: "1 s", size: "100 B" }];
+  const { faults } = cockroachReport(line(6), planned, { duration: "80 s", workload }).measurements;
   expect(faults[0].impact).toMatchObject({ detection: { time: null }, cutOff: null, spread: { recovered: null } });
 });
 
@@ -797,7 +700,7 @@ test("under packet loss, heartbeats without the update do not end the wait for a
   const { runs } = floodReport({
     seeds: 20,
     protocol: { module: "./heartbeats.mjs" },
-    cluster: { nodes: 2, overlay: "line" },
+    cluster: line(2),
     network: { sites: { latency: "5 ms" }, loss: "60 %" },
   });
   for (const { measurements } of runs) {
@@ -807,29 +710,27 @@ test("under packet loss, heartbeats without the update do not end the wait for a
 });
 
 describe("faults that recur until the end", () => {
-  const line = { cluster: { nodes: 6, overlay: "line" }, protocol: { preset: "cockroach-25.4" }, duration: "40 s" };
-  const workload = [{ key: "k", from: 1, at: "15 s", size: "100 B" }];
+  const lineReport = (fields: object) =>
+    cockroachReport(line(6), [], { duration: "40 s", workload: oneUpdate({ at: "15 s" }), ...fields });
   const flapping = linkDown(3, 4, "10 s", { for: "9.999 s", every: "10 s" });
-  const defectsWith = (fields: object) => defectsIn(floodReport({ ...line, workload, ...fields }));
+  const lostAndSplit = ["dissemination.delivered", "recovery.split"];
+  const defectsWith = (fields: object) => defectsIn(lineReport(fields));
 
   test("do not let an update through by ending with the run", () => {
-    expect(defectsWith({ faults: [flapping] })).toEqual(["dissemination.delivered", "recovery.split"]);
+    expect(defectsWith({ faults: [flapping] })).toEqual(lostAndSplit);
     const inTurn = [2, 3].map((crash) => ({ at: `${5 * crash} s`, crash, restart: "6 s", every: "10 s" }));
     const protocol = { module: "./push-pull.mjs", options: { interval: "500 ms" } };
     expect(defectsWith({ protocol, faults: inTurn })).toContain("dissemination.delivered");
   });
 
   test("leave the time of a blocked update unfinished", () => {
-    const { metrics, censored } = floodReport({ ...line, workload, faults: [flapping] });
+    const { metrics, censored } = lineReport({ faults: [flapping] });
     expect(metrics["dissemination.t99.p50"]).toBe(25e9);
     expect(censored).toContain("dissemination.t99.p50");
   });
 
   test("lose an update for good if they leave no gap", () => {
-    expect(defectsWith({ faults: [{ ...flapping, for: "10 s" }] })).toEqual([
-      "dissemination.delivered",
-      "recovery.split",
-    ]);
+    expect(defectsWith({ faults: [{ ...flapping, for: "10 s" }] })).toEqual(lostAndSplit);
   });
 
   const inTurns = (a: number, lasts: string) => [
@@ -852,7 +753,7 @@ describe("faults that recur until the end", () => {
       24e9,
     ],
   ] as const)("count as a split only without a gap, and hide none: %j", ([faults, split]) => {
-    expect(floodReport({ ...line, workload, faults }).metrics["recovery.split"]).toBe(split);
+    expect(lineReport({ faults }).metrics["recovery.split"]).toBe(split);
   });
 
   test.for([{ times: 3 }, { until: "40 s" }])("end where the scenario says so: %j", (end) => {
@@ -870,15 +771,13 @@ describe("faults that recur until the end", () => {
     { churn: { nodes: [2], every: "200 ms", down: "2 s", keep: 0 }, at: "90 s" },
   ])("delay an update exactly as in a longer run: %j", { tags: "slow" }, (fault) => {
     const fields = {
-      cluster: { nodes: 3, overlay: "line" },
+      cluster: line(3),
       protocol: { module: "./push.mjs", options: { interval: "410 ms" } },
-      workload: [{ key: "k", from: 1, at: "99.5 s", size: "100 B" }],
+      workload: oneUpdate({ at: "99.5 s" }),
       faults: [fault],
       seeds: 8,
     };
-    const [short, long] = ["100 s", "200 s"].map((duration) =>
-      floodReport({ ...fields, duration }).runs.map(({ metrics }) => metrics["dissemination.t100.max"]),
-    );
+    const [short, long] = ["100 s", "200 s"].map((duration) => timesToAll(floodReport({ ...fields, duration })));
     expect(Math.max(...long)).toBeGreaterThan(4e9);
     // What they block for another whole run has only a lower bound.
     const capped = (times: number[]) => times.map((time) => Math.min(time, 100e9));
@@ -888,19 +787,17 @@ describe("faults that recur until the end", () => {
 
 test("an update that goes down with its publisher is replaced by the next one, even after the end", () => {
   const fields = {
-    cluster: { nodes: 3, overlay: "line" },
+    cluster: line(3),
     faults: [linkDown(1, 2, "19 s", { for: "2 s" }), { at: "22 s", crash: 1, restart: "2 s" }],
   };
   const delivered = (more: object) =>
-    floodReport({ ...fields, workload: [{ key: "k", from: 1, at: "20 s", size: "100 B", ...more }] }).metrics[
-      "dissemination.delivered"
-    ];
+    floodReport({ ...fields, workload: oneUpdate({ at: "20 s", ...more }) }).metrics["dissemination.delivered"];
   expect([delivered({}), delivered({ every: "15 s" })]).toEqual([0, 1]);
 });
 
 test("slowdowns that multiply beyond all virtual time stall their node", () => {
   const slow = { slow: { node: 2, factor: "x900000" }, at: "4 s" };
-  const { metrics } = floodReport({ cluster: { nodes: 2, overlay: "line" }, faults: [slow, slow] });
+  const { metrics } = floodReport({ cluster: line(2), faults: [slow, slow] });
   expect(metrics["dissemination.delivered"]).toBe(0);
 });
 
@@ -908,13 +805,11 @@ test("a crash loop off an update's way goes on while datagrams carry the update,
   const fields = {
     cluster: { nodes: 6 },
     protocol: { module: "./push.mjs", options: { interval: "410 ms" } },
-    workload: [{ key: "k", from: 1, at: "11.9 s", size: "100 B" }],
+    workload: oneUpdate({ at: "11.9 s" }),
     faults: [{ at: "10.3 s", every: "1 s", crash: 2, restart: "500 ms" }],
     seeds: 6,
   };
-  const [short, long] = ["12 s", "30 s"].map((duration) =>
-    floodReport({ ...fields, duration }).runs.map(({ metrics }) => metrics["dissemination.t100.max"]),
-  );
+  const [short, long] = ["12 s", "30 s"].map((duration) => timesToAll(floodReport({ ...fields, duration })));
   expect(short).toEqual(long);
 });
 
@@ -926,19 +821,12 @@ test("a split that a long-lived sentinel hides heals as in a longer run", { tags
     seeds: 3,
   };
   const [short, long] = ["60 s", "300 s"].map((duration) => floodReport({ ...fields, duration }));
-  const times = ({ runs }) => runs.map(({ metrics }) => metrics["dissemination.t100.max"]);
-  expect(times(short)).toEqual(times(long));
-  expect(defectsOf(short.runs, short.scenario)).toEqual([]);
+  expect(timesToAll(short)).toEqual(timesToAll(long));
+  expect(defectsIn(short)).toEqual([]);
 });
 
 describe("a line with lasting connections", () => {
-  const lineReport = (nodes: number, ...faults: object[]) =>
-    floodReport({
-      duration: "40 s",
-      protocol: { preset: "cockroach-25.4" },
-      cluster: { nodes, overlay: "line" },
-      faults,
-    });
+  const lineReport = (nodes: number, ...faults: object[]) => cockroachReport(line(nodes), faults, { duration: "40 s" });
 
   test("is split if its relay is never up for a whole handshake, and not if it reconnects each time", () => {
     const [split, whole] = ["4995 ms", "1 s"].map((restart) =>
@@ -946,12 +834,12 @@ describe("a line with lasting connections", () => {
     );
     expect(defectsIn(split)).toEqual(["recovery.split"]);
     expect(namedBy(split).faults).toEqual([0]);
-    expect(defectsOf(whole.runs, whole.scenario)).toEqual([]);
+    expect(defectsIn(whole)).toEqual([]);
   });
 
   test("is not broken if its relay has only just returned, and the cause says how long ago", () => {
     const report = lineReport(3, { at: "35 s", crash: 2, restart: "4995 ms" });
-    expect([defectsOf(report.runs, report.scenario), namedBy(report).faults]).toEqual([[], [0]]);
+    expect([defectsIn(report), namedBy(report).faults]).toEqual([[], [0]]);
     expect(whyUnconverged(report)).toContain(" 5 ms ");
   });
 
@@ -966,13 +854,8 @@ describe("a line with lasting connections", () => {
 });
 
 test("a missed deadline names the fault that held the update up", () => {
-  const report = floodReport({
-    duration: "14 s",
-    protocol: { preset: "cockroach-25.4" },
-    cluster: { nodes: 3 },
-    measure: { deadline: "1 s" },
-    faults: [{ at: "9.9 s", for: "2 s", partition: [[3], [1, 2]] }],
-  });
+  const faults = [{ at: "9.9 s", for: "2 s", partition: [[3], [1, 2]] }];
+  const report = cockroachReport({ nodes: 3 }, faults, { duration: "14 s", measure: { deadline: "1 s" } });
   expect(namedBy(report)).toEqual({ faults: [0], nodes: [3], keys: ["k"], settings: ["measure.deadline"] });
   expect(defectsOf(report.runs, report.scenario)[0].words).toMatch(/every node in time$/);
 });
@@ -985,7 +868,7 @@ test("a crash loop goes on until a key is rewritten, as in a longer run", () => 
       seeds: [9],
       measure: { to: "20 s" },
       protocol: { module: "./rumour.mjs", options: { interval: "500 ms" } },
-      cluster: { nodes: 9, overlay: "ring" },
+      cluster: ring(9),
       workload: [{ key: "a", from: 1, at: "13.5 s", size: "50 B", every: "40 s" }],
       faults: [
         { crash: 5, at: "7 s", restart: "2500 ms", every: "5 s" },
@@ -998,12 +881,7 @@ test("a crash loop goes on until a key is rewritten, as in a longer run", () => 
 describe("on a line of four", () => {
   const halves = { partition: [["1-2"], ["3-4"]] };
   const lineReport = (faults: object[], update = {}) =>
-    floodReport({
-      protocol: { preset: "cockroach-25.4" },
-      cluster: { nodes: 4, overlay: "line" },
-      workload: [{ key: "k", from: 1, at: "10 s", size: "100 B", ...update }],
-      faults,
-    });
+    cockroachReport(line(4), faults, { workload: oneUpdate(update) });
 
   test("a recurring heal ends the last partition, as `for` does", () => {
     const partition = { ...halves, at: "10 s", every: "15 s" };
@@ -1040,10 +918,7 @@ describe("on a line of four", () => {
       { clock: { node: 3, offset: "2 s" }, at: "2 s" },
       { clock: { node: 2, offset: "1 ms" }, at: "2 s" },
     ])("beside %j", (harmless) => {
-      const { faults, dissemination } = lineReport([harmless, { clock, at: "5 s" }], {
-        ttl: "3 s",
-        from,
-      }).measurements;
+      const { faults, dissemination } = lineReport([harmless, { clock, at: "5 s" }], { ttl: "3 s", from }).measurements;
       expect(dissemination.account.misses[0].faults.map((index) => faults[index].from)).toEqual([5e9]);
     });
   });
@@ -1119,7 +994,7 @@ test("without links, the hops of an update that a fault cuts are drawn as cut", 
 
 test("a cut that ended before an update got to it is not blamed", () => {
   const { misses } = floodReport({
-    cluster: { nodes: 4, overlay: "line" },
+    cluster: line(4),
     network: { sites: { latency: "2 s" } },
     workload: [{ key: "k", from: 1, at: "10 s", size: "100 B", ttl: "5 s" }],
     faults: [{ ...linkDown(3, 4, "9 s"), for: "2 s" }],
@@ -1145,7 +1020,7 @@ describe("the cause of split views", () => {
   test("is no defect if they come together in extra time", () => {
     const faults = [{ ...halves, at: "0 s", for: "29 s" }];
     const report = floodReport({ protocol: { preset: "consul-lan" }, cluster: { nodes: 6 }, workload: [], faults });
-    expect([defectsOf(report.runs, report.scenario), namedBy(report).faults]).toEqual([[], [0]]);
+    expect([defectsIn(report), namedBy(report).faults]).toEqual([[], [0]]);
   });
 
   test("is the partition alone if nodes rejoin", () => {
@@ -1178,7 +1053,7 @@ describe("a split at the end, under an endless fault,", () => {
 });
 
 test("a permanent cut is timed as a split even if it loses updates, and one waiver allows both", () => {
-  const fields = { cluster: { nodes: 6, overlay: "line" }, faults: [linkDown(5, 6, "8 s")] };
+  const fields = { cluster: line(6), faults: [linkDown(5, 6, "8 s")] };
   const { metrics, runs, scenario } = floodReport({
     ...fields,
     expect: { "dissemination.delivered": { min: "50 %" } },
@@ -1190,17 +1065,14 @@ test("a permanent cut is timed as a split even if it loses updates, and one waiv
 describe.each(["cockroach-25.4", "memberlist-lan"])("links that lose every packet, with %s", (preset) => {
   const sites = { names: ["a", "b", "c"], latency: "5 ms" };
   const towards = (...others: string[]) => others.map((other) => ({ between: ["a", other], loss: "100 %" }));
-  const reportOn = (network: object) => floodReport({ protocol: { preset }, cluster: { nodes: 3 }, network });
+  const reportOn = (network: object, more = {}) =>
+    floodReport({ protocol: { preset }, cluster: { nodes: 3 }, network, ...more });
 
   /** The cause names the setting, these sites first, and only these faults. */
   function expectDeadRoute(report, ends: readonly string[], faults: number[] = []) {
     expect(namedBy(report)).toMatchObject({ faults, settings: ["loss", "network"] });
-    expect(
-      whyUnconverged(report)
-        .split(": ")[1]
-        .match(/\b[abc]\b/g)
-        .slice(0, 2),
-    ).toEqual(ends);
+    const [, detail] = whyUnconverged(report).split(": ");
+    expect(detail.match(/\b[abc]\b/g).slice(0, 2)).toEqual(ends);
   }
 
   test.for([
@@ -1223,12 +1095,7 @@ describe.each(["cockroach-25.4", "memberlist-lan"])("links that lose every packe
   });
 
   const deadAt = (between: string[], faults: object[], overlay?: string) =>
-    floodReport({
-      protocol: { preset },
-      cluster: { nodes: 3, overlay },
-      network: { sites, links: [{ between, loss: "100 %" }] },
-      faults,
-    });
+    reportOn({ sites, links: [{ between, loss: "100 %" }] }, { cluster: { nodes: 3, overlay }, faults });
 
   test.for([
     { at: "1 s", for: "5 s", partition: [["a"], ["b", "c"]] },
@@ -1248,14 +1115,9 @@ describe.each(["cockroach-25.4", "memberlist-lan"])("links that lose every packe
 
   test("are not blamed for a node that is too far away to join", () => {
     const far = ["a", "b", "c"].map((site) => ({ between: [site, "d"], latency: "30 s" }));
-    const report = floodReport({
-      protocol: { preset },
-      cluster: { nodes: 4, join: { nodes: [1, 2, 3] } },
-      network: {
-        sites: { ...sites, names: ["a", "b", "c", "d"] },
-        links: [{ between: ["b", "c"], loss: "100 %" }, ...far],
-      },
-    });
+    const links = [{ between: ["b", "c"], loss: "100 %" }, ...far];
+    const cluster = { nodes: 4, join: { nodes: [1, 2, 3] } };
+    const report = reportOn({ sites: { ...sites, names: ["a", "b", "c", "d"] }, links }, { cluster });
     expect(report.metrics["membership.time"]).toBeNull();
     expect(namedBy(report).settings).not.toContain("loss");
   });
@@ -1267,7 +1129,7 @@ describe.each(["cockroach-25.4", "memberlist-lan"])("links that lose every packe
 });
 
 const effectsIn = ({ runs }) => formatImpact([runs[0].measurements.faults]).effects.join("; ");
-const ringOfSix = { protocol: { preset: "cockroach-25.4" }, cluster: { nodes: 6, overlay: "ring" } };
+const ringOfSix = { protocol: cockroach, cluster: ring(6) };
 
 test.for([
   { at: "5 s", degrade: { between: ["eu", "us"], latency: "x3" } },

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { lastingSplitProbe, splitVerdict } from "../../../src/measure/members/lasting-split.ts";
-import { ids, partition, start } from "../rig.ts";
+import { ids, pairsOf, partition, start } from "../rig.ts";
 
 /** Three nodes in a run that ends at 200. */
 function endedAfter(faults: number[][] = []) {
@@ -47,10 +47,7 @@ test("a split is timed from the last connection", () => {
 });
 
 test("faults stop the clock of a split, and overlapping ones count once", () => {
-  const probe = endedAfter([
-    [30, 80],
-    [40, 50],
-  ]);
+  const probe = endedAfter(pairsOf("30-80 40-50"));
   expect([20, 60].map((since) => probe.measurement(connectedUntil(since)))).toEqual([10 + 120, 120]);
 });
 

@@ -5,7 +5,7 @@ import { summarize } from "../../../src/measure/stats/statistics.ts";
 import type { Scope } from "../../../src/scenario/expect/settings.ts";
 import { metrics } from "../../../src/scenario/metrics/catalog.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
-import { measured, smallWorld } from "../support.ts";
+import { measured, payloadOf, type Recorded, smallWorld } from "../support.ts";
 
 const second = 1e9;
 const whole: Scope = { keys: null, nodes: null, from: 0, to: Number.POSITIVE_INFINITY };
@@ -70,9 +70,8 @@ describe("an expectation for a part of a run", () => {
 
   it("counts what its nodes send in its window, exact to the nanosecond", () => {
     const sent = recorded.sent.filter(isIn);
-    const of = (node: number) =>
-      sent.filter((one) => one.node === node).reduce((sum, { message }) => sum + message.length, 0);
-    expect(value("bytes.total")).toBe(sent.reduce((sum, { message }) => sum + message.length, 0));
+    const of = (node: number) => payloadOf(sent.filter((one) => one.node === node));
+    expect(value("bytes.total")).toBe(payloadOf(sent));
     expect(value("bytes.messages")).toBe(sent.length);
     expect(value("bytes.perNode.max")).toBe(Math.max(...scope.nodes!.map(of)));
     expect(value("bytes.wire")).toBe(recorded.wire.filter(isIn).reduce((sum, { bytes }) => sum + bytes, 0));
@@ -138,27 +137,12 @@ describe("a metric without a value", () => {
     expect(why("bytes.perSecond.max", { to: 0.5 * second })).toBe("nothing");
     const stopping: Scenario = { ...calm, faults: [], stop: { when: "membership", settle: 0 } };
     expect(why("bytes.total", { from: 15 * second }, stopping)).toBe("ended");
-    const cut: Scenario = {
-      ...calm,
-      faults: [
-        {
-          kind: "partition",
-          name: null,
-          within: 0,
-          every: null,
-          times: 1,
-          at: 0,
-          for: Number.POSITIVE_INFINITY,
-          sides: [[1], [2, 3, 4, 5, 6, 7]],
-        },
-      ],
-    };
+    const once = { name: null, within: 0, every: null, times: 1, at: 0, for: Number.POSITIVE_INFINITY };
+    const cut: Scenario = { ...calm, faults: [{ kind: "partition", ...once, sides: [[1], [2, 3, 4, 5, 6, 7]] }] };
     expect(why("membership.time", {}, cut)).toBe("never");
     expect(why("dissemination.t100.max", { keys: "load:*", from: second }, cut)).toBeGreaterThan(18 * second);
   });
 });
-
-type Recorded = ReturnType<typeof measured>["recorded"];
 
 /** By brute force: for each version of the scope, when the last of its nodes that were live throughout had it or a newer one. */
 function replay(

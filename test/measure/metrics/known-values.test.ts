@@ -56,6 +56,9 @@ function statistics(name: string, ...ascending: number[]): Known {
   return Object.fromEntries(Object.entries(values).map(([statistic, value]) => [`${name}.${statistic}`, value]));
 }
 
+const statisticsOfEach = (family: string, names: string[], ...ascending: number[]): Known =>
+  Object.assign({}, ...names.map((name) => statistics(`${family}.${name}`, ...ascending)));
+
 /** Each second the server sends x; the client sends y, which is acknowledged. */
 const [x, y, ack] = [response + 2 * stamp + entry("x", 10), request + 2 * stamp + entry("y", 10), response + 2 * stamp];
 const round = x + y + ack;
@@ -77,6 +80,13 @@ const joining = {
   delta: request + 2 * stamp + descriptor + (descriptor + 4),
 };
 const joinBytes = Object.values(joining).reduce((a, b) => a + b);
+
+const slowCallbacks = {
+  host: { ...host, callbacks: [{ keys: "k*", duration: "10 ms" }] },
+  cluster: cluster({ nodes: 1 }),
+  workload: ["5 s", "5.004 s", "5.008 s"].map((at, index) => publish(`k${index}`, 1, at)),
+};
+const fromTwoSeconds = [sentinel, ...eachSecond.map((item) => ({ ...item, at: `2${item.at.slice(1)}` }))];
 
 const worlds: [string, object, Known][] = [
   [
@@ -143,10 +153,7 @@ const worlds: [string, object, Known][] = [
   [
     "one info from the client",
     { workload: [sentinel, publish("y", 2, "10.5 s")], measure: { from: "10 s" } },
-    Object.assign(
-      {},
-      ...["perNode", "perNodeDown", "perLink", "perSitePair"].map((name) => statistics(`bytes.${name}`, ack, y)),
-    ),
+    statisticsOfEach("bytes", ["perNode", "perNodeDown", "perLink", "perSitePair"], ack, y),
   ],
   [
     "a join",
@@ -184,10 +191,7 @@ const worlds: [string, object, Known][] = [
       "dissemination.complete": 1,
       "dissemination.delivered": 1,
       ...statistics("dissemination.t50", hop),
-      ...Object.assign(
-        {},
-        ...["t90", "t99", "t99.9", "t100"].map((share) => statistics(`dissemination.${share}`, 2 * hop)),
-      ),
+      ...statisticsOfEach("dissemination", ["t90", "t99", "t99.9", "t100"], 2 * hop),
       ...statistics("hops", 1, 2),
       "bound.time": 2 * hop,
       ...statistics("bound.stretch", 1),
@@ -250,23 +254,10 @@ const worlds: [string, object, Known][] = [
   ],
   [
     "three infos 4 ms apart, for callbacks of 10 ms",
-    {
-      host: { ...host, callbacks: [{ keys: "k*", duration: "10 ms" }] },
-      cluster: cluster({ nodes: 1 }),
-      workload: ["5 s", "5.004 s", "5.008 s"].map((at, index) => publish(`k${index}`, 1, at)),
-      measure: { from: "5.011 s" },
-    },
+    { ...slowCallbacks, measure: { from: "5.011 s" } },
     statistics("callbackQueue.wait", 12 * ms),
   ],
-  [
-    "the queue of those",
-    {
-      host: { ...host, callbacks: [{ keys: "k*", duration: "10 ms" }] },
-      cluster: cluster({ nodes: 1 }),
-      workload: ["5 s", "5.004 s", "5.008 s"].map((at, index) => publish(`k${index}`, 1, at)),
-    },
-    statistics("callbackQueue.length", 2),
-  ],
+  ["the queue of those", slowCallbacks, statistics("callbackQueue.length", 2)],
   [
     "a publication after one from a clock that is ahead",
     {
@@ -345,11 +336,7 @@ const worlds: [string, object, Known][] = [
   ],
   [
     "a pause that holds up the update of 15.25 s",
-    {
-      duration: "30 s",
-      workload: [sentinel, ...eachSecond.map((item) => ({ ...item, at: `2${item.at.slice(1)}` }))],
-      faults: [{ pause: 2, at: "15.3 s", for: "100 ms" }],
-    },
+    { duration: "30 s", workload: fromTwoSeconds, faults: [{ pause: 2, at: "15.3 s", for: "100 ms" }] },
     {
       "beforeFaults.updateTime": hop,
       "beforeFaults.wirePerSecond": roundOnWire,
@@ -385,10 +372,7 @@ const worlds: [string, object, Known][] = [
   ],
   [
     "the same traffic before a crash",
-    {
-      workload: [sentinel, ...eachSecond.map((item) => ({ ...item, at: `2${item.at.slice(1)}` }))],
-      faults: [{ at: "15 s", crash: 2 }],
-    },
+    { workload: fromTwoSeconds, faults: [{ at: "15 s", crash: 2 }] },
     { "beforeFaults.crossSiteWirePerSecond": roundOnWire },
   ],
   [
@@ -437,12 +421,6 @@ test.each(worlds)("%s", (_, fields, known) => {
 });
 
 test("every metric of the catalog has a known value here that is not zero", () => {
-  const covered = new Set(
-    worlds.flatMap(([, , known]) =>
-      Object.entries(known)
-        .filter(([, value]) => value > 0)
-        .map(([name]) => name),
-    ),
-  );
-  expect(metrics.map(({ name }) => name).filter((name) => !covered.has(name))).toEqual([]);
+  const isCovered = (name: MetricName) => worlds.some(([, , known]) => known[name] > 0);
+  expect(metrics.map(({ name }) => name).filter((name) => !isCovered(name))).toEqual([]);
 });

@@ -10,6 +10,7 @@ import {
   idle,
   ids,
   message,
+  pairsOf,
   partition,
   relayed,
   s,
@@ -27,10 +28,7 @@ function scripted(fields: object, kind: string) {
   startAcquainted(trace, 2);
   trace.startsOver(0);
   for (const time of [s, 2 * s, 3 * s]) {
-    for (const [node, peer] of [
-      [1, 2],
-      [2, 1],
-    ]) {
+    for (const [node, peer] of pairsOf("1-2 2-1")) {
       const delta = ["a", "b"].map((key) => version(`${key}:${node}`, node, time));
       for (const info of delta) trace.stored(time, node, info);
       trace.messageSent(time, node, message(node, delta, { kind }), peer, null);

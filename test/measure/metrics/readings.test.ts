@@ -148,11 +148,8 @@ test("a stored run can be judged by any limit on the parts that it measured", ()
   const readings = { parts: { [ownReadingOf(expectation("bytes.total", { scope: { to: 5 } }), scenario).id]: {} } };
   const covers = (metric: string, scope: object) =>
     coversExpectations(readings, { ...scenario, expect: [expectation("age.max"), expectation(metric, { scope })] });
-  expect([covers("wire.tls", { to: 5 }), covers("wire.tls", { to: 6 }), covers("bytes.infos", { to: 5 })]).toEqual([
-    true,
-    false,
-    false,
-  ]);
+  expect(covers("wire.tls", { to: 5 })).toBe(true);
+  expect([covers("wire.tls", { to: 6 }), covers("bytes.infos", { to: 5 })]).toEqual([false, false]);
   expect(() => judged("age.max", { scope: { to: 5 }, part: { metrics: {} } })).toThrow("nobody measures age.max");
 });
 

@@ -1,18 +1,11 @@
 import { expect, test } from "vitest";
 import { countWithin, maxExactValues, Sample } from "../../../src/measure/stats/sample.ts";
 import { percentDown, verdictsOn } from "../../../src/report/run/verdicts.ts";
-import { reportOf, scenarioOf } from "../support.ts";
+import { quietStar, reportOf, scenarioOf } from "../support.ts";
 
 /** Node 1 publishes ten versions, 100 ms from the others; the last two never reach node 3. */
 const star = (expected: object) => ({
-  duration: "20 s",
-  cluster: { nodes: 3, descriptors: false, join: "first", start: { ids: "at-start", within: "0 s", listen: "early" } },
-  network: { sites: { latency: "100 ms" } },
-  protocol: { preset: "cockroach-2.1", clientsInterval: "off" },
-  workload: [
-    { key: "sentinel", from: 1, at: "1 s", size: "1 B" },
-    ...Array.from({ length: 10 }, (_, i) => ({ key: `x:${i}`, from: 1, at: `${5 + i} s`, size: "8 B" })),
-  ],
+  ...quietStar(Array.from({ length: 10 }, (_, i) => ({ key: `x:${i}`, from: 1, at: `${5 + i} s`, size: "8 B" }))),
   faults: [{ partition: [[1, 2], [3]], at: "12.5 s" }],
   expect: expected,
 });

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { Random } from "../../../src/kernel/random.ts";
+import { sum } from "../../../src/kernel/sum.ts";
 import { growthByKind, KeyHistory } from "../../../src/measure/readable/growth.ts";
 
 const s = 1e9;
@@ -17,6 +18,12 @@ const times = (from = 1, to = end, step = 1) =>
   Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, at) => from + at * step);
 const keysAt = (all: number[], options = (_: number) => ({})) => all.map((at) => key(at, options(at)));
 const growth = (keys: KeyHistory[]) => growthByKind([keys], end * s)[0];
+
+/** The growth of keys that are created at these times, and each form a kind of their own. */
+function growthOfEach(all: number[]): number[] {
+  const kinds = all.map((at) => [key(at)]);
+  return growthByKind(kinds, end * s);
+}
 
 test.each([
   ["a key each second", 60, keysAt(times())],
@@ -38,11 +45,7 @@ test.each([
 });
 
 test("keys that each form a kind of their own grow together, unless they are few", () => {
-  const total = (all: number[]) =>
-    growthByKind(
-      all.map((at) => [key(at)]),
-      end * s,
-    ).reduce((a, b) => a + b);
+  const total = (all: number[]) => sum(growthOfEach(all));
   expect([total(times()), total(times(0, end, 10))]).toEqual([60, 0]);
 });
 
@@ -77,11 +80,7 @@ test.each([11, 15.2, 30])("two keys a second are 120 a minute, in a run of %d s 
 });
 
 test("ten short-lived kinds are pooled, but nine are not", () => {
-  const rates = (from: number) =>
-    growthByKind(
-      times(from, end, 6).map((at) => [key(at)]),
-      end * s,
-    );
+  const rates = (from: number) => growthOfEach(times(from, end, 6));
   expect([rates(6), rates(12)]).toEqual([Array(10).fill(1), Array(9).fill(0)]);
 });
 

@@ -1,6 +1,5 @@
 import { describe, expect, test } from "vitest";
 import { measure, run } from "../../running.ts";
-import { modules } from "../modules.ts";
 import { reportOf, scenarioOf } from "../support.ts";
 
 describe("readable keys are what an application finds with getInfo", { tags: "slow" }, () => {
@@ -53,7 +52,7 @@ test.each([
   { module: "./flood.mjs" },
 ])("keys expire and pile up with %j", (protocol) => {
   const workload = [item("a", { ttl: "4 s" }), item("b:{seq}", { at: "4.5 s", every: "1 s" })];
-  const { readable, dissemination } = reportOf({ duration: "20 s", cluster, protocol, workload }, modules).measurements;
+  const { readable, dissemination } = reportOf({ duration: "20 s", cluster, protocol, workload }).measurements;
   expect(readable.map(({ pattern }) => pattern)).toEqual(dissemination.byKey.map(({ pattern }) => pattern));
   expect(readable).toMatchObject([
     { keys: expect.closeTo(4 / 20, 1), atEnd: 0, growth: 0 },
@@ -78,4 +77,31 @@ test("listed keys that fill slowly do not grow, and housekeeping is not counted"
   const metricsOf = (workload: object[]) => reportOf({ duration: "10 s", cluster: { nodes: 8 }, workload }).metrics;
   expect(metricsOf([item("k:{of}", { at: "1 s", of: "all", every: "10 s" })])["readable.growth"]).toBe(0);
   expect(metricsOf([])).toMatchObject({ "readable.keys": null, "readable.growth": null });
+});
+
+const files = { "app.mjs": 'export default (node) => node.addInfo("service:" + node.id, 1, { ephemeral: true });' };
+
+test.for([
+  // Four nodes read four entries, and the fifth only its own, although it still stores the others.
+  [{ from: "40 s", to: "60 s" }, (4 * 4 + 1) / 5],
+  [{ from: "90 s" }, 5],
+] as const)(
+  "ephemeral values are readable only while their writer is a member: %j",
+  { tags: "slow" },
+  ([measure, keys]) => {
+    const faults = [{ at: "10 s", for: "50 s", partition: [[5], ["rest"]] }];
+    const fields = { version: 2, duration: "100 s", cluster: { nodes: 5 }, protocol: { preset: "gossipsim" } };
+    const { metrics } = reportOf({ ...fields, workload: [{ module: "./app.mjs" }], faults, measure }, files);
+    expect(metrics["readable.keys"]).toBeCloseTo(keys, 6);
+  },
+);
+
+test("all nodes read the value of a seed whose last goodbye came from a fast clock", { tags: "slow" }, () => {
+  const faults = [
+    { at: "25 s", for: "5 s", clock: { node: 1, offset: "1 h" } },
+    { at: "72 s", stop: 1, drain: "1 s", restart: "13 s" },
+  ];
+  const fields = { version: 2, duration: "140 s", seeds: 4, cluster: { nodes: 3 }, measure: { from: "120 s" } };
+  for (const { metrics } of reportOf({ ...fields, workload: [{ module: "./app.mjs" }], faults }, files).runs)
+    expect(metrics).toMatchObject({ "readable.keys": 3, "membership.share": 1 });
 });

@@ -42,34 +42,16 @@ test("four equidistant sites, which fit no plane, become a square", () => {
 });
 
 test("sites without latencies form a grid, and a single one is centred", () => {
-  expect(byLatency(Array(25).fill(0)).map(({ x, y }) => `${Math.round(x / 100)} ${Math.round(y / 100)}`)).toEqual([
-    "0 0",
-    "50 0",
-    "100 0",
-    "0 50",
-    "50 50",
-  ]);
+  const grid = byLatency(Array(25).fill(0)).map(({ x, y }) => `${Math.round(x / 100)} ${Math.round(y / 100)}`);
+  expect(grid).toEqual(["0 0", "50 0", "100 0", "0 50", "50 50"]);
   expect(byLatency([1])).toEqual([{ x: 5000, y: 5000 }]);
 });
 
 test.for([
-  [
-    [
-      [50, 8],
-      [39, -77],
-      [-23, -46],
-      [1, 104],
-    ],
-  ],
-  [
-    [
-      [60, 0],
-      [60, 90],
-      [60, 180],
-      [60, -90],
-    ],
-  ],
-])("the coordinates %j follow Lambert's azimuthal projection, north up", ([degrees]) => {
+  { latitudes: [50, 39, -23, 1], longitudes: [8, -77, -46, 104] },
+  { latitudes: [60, 60, 60, 60], longitudes: [0, 90, 180, -90] },
+])("the coordinates %j follow Lambert's azimuthal projection, north up", ({ latitudes, longitudes }) => {
+  const degrees = latitudes.map((latitude, at) => [latitude, longitudes[at]]);
   const { sin, cos, PI } = Math;
   const positions = degrees.map(([latitude, longitude]) => positionOf(latitude, longitude));
   const centre = middle(positions);

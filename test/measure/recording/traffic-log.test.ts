@@ -32,17 +32,8 @@ test.for([
     hopMax[row] = Math.max(size, hopMax[row]);
   }
   const columns = log.columns();
-  for (const [name, values] of Object.entries({
-    sentBytes,
-    busyPercent,
-    backlogUs,
-    kindBytes,
-    kindMessages,
-    hopCount,
-    hopSum,
-    hopMax,
-  }))
-    expect(columns[name].join(), name).toBe(values.join());
+  const expected = { sentBytes, busyPercent, backlogUs, kindBytes, kindMessages, hopCount, hopSum, hopMax };
+  for (const [name, values] of Object.entries(expected)) expect(columns[name].join(), name).toBe(values.join());
   expect(log.frames).toEqual({ frame: frame * ms, pairFrame: 8 * ms });
 });
 
@@ -59,14 +50,13 @@ test.for([
 
 test("each directed pair has a row for each 8 ms with traffic", () => {
   const log = new TrafficLog(2, ["a"]);
-  for (const [time, from, length] of [
-    [0, 1, 1],
-    [7, 1, 2],
-    [8, 2, 4],
-    [9, 1, 8],
-    [24, 2, 16],
-  ])
+  const send = (time: number, from: number, length: number) =>
     log.sent(time * ms, from, 3 - from, { kind: "a", length });
+  send(0, 1, 1);
+  send(7, 1, 2);
+  send(8, 2, 4);
+  send(9, 1, 8);
+  send(24, 2, 16);
   expect(plain(log.columns())).toMatchObject({
     pairFrom: [1, 2],
     pairTo: [2, 1],

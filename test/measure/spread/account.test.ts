@@ -58,11 +58,8 @@ test.for([
 ])("an arrival at %i with the deadlines %j is %s", ([time, deadlines, state, late]) => {
   const { publish, outcome, probe } = tracking(2, { deadlines });
   publish(10)(time, 2);
-  expect([outcome(999), probe.measurement().account.late, probe.samples().bound(0).stretch.count]).toEqual([
-    `1 ${state}`,
-    late,
-    Number(state === "done"),
-  ]);
+  expect([outcome(999), probe.measurement().account.late]).toEqual([`1 ${state}`, late]);
+  expect(probe.samples().bound(0).stretch.count).toBe(Number(state === "done"));
 });
 
 test.for([1, 2])("node %i gets time to join before the deadline runs", (node) => {
@@ -139,10 +136,8 @@ describe("with two writers", () => {
       publish(10, { key });
       const deliver = publish(20, { key, origin: 2 });
       for (const node of nodes) deliver(30, node);
-      expect([outcome(999), probe.measurement().account.misses[0].writers]).toEqual([
-        expected,
-        key === "k" ? 2 : undefined,
-      ]);
+      expect(outcome(999)).toBe(expected);
+      expect(probe.measurement().account.misses[0].writers).toBe(key === "k" ? 2 : undefined);
     },
   );
 

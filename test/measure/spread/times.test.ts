@@ -13,12 +13,8 @@ test("each share of the nodes, the origin included, has its own time", () => {
   const { t50, t90, t99, t999, t100, byKey } = end(2000);
   const times = [500, 900, 990, 999, 1000];
   expect([t50, t90, t99, t999, t100]).toEqual(times.map((time) => summarize([time])));
-  expect([byKey[0].t50, byKey[0].t99, probe.medianSoFar(), reached]).toEqual([
-    t50,
-    t99,
-    990,
-    times.map((time) => `${time / 10} ${time}`),
-  ]);
+  expect([byKey[0].t50, byKey[0].t99, probe.medianSoFar()]).toEqual([t50, t99, 990]);
+  expect(reached).toEqual(times.map((time) => `${time / 10} ${time}`));
 });
 
 test("a newer version delivers the older ones, but adds neither hops nor bytes for them", () => {
@@ -85,11 +81,8 @@ test("an update that is under way has only a least time", () => {
   const { publish, end, probe } = tracking(2);
   publish(10);
   expect(end(40)).toMatchObject({ complete: 0, incomplete: 0, t50: { max: 0 }, t100: { count: 0 } });
-  expect([probe.samples().leastTimes().t100.max, probe.samples().bound(5).overhead, probe.hops()]).toEqual([
-    30,
-    null,
-    [0],
-  ]);
+  expect(probe.samples().leastTimes().t100.max).toBe(30);
+  expect([probe.samples().bound(5).overhead, probe.hops()]).toEqual([null, [0]]);
 });
 
 test.for([
@@ -100,11 +93,8 @@ test.for([
   const { publish, end, probe } = tracking(3, { up: [1, 3] });
   publish(10);
   probe.nodeDown(time, 3);
-  expect([end(99).t100, probe.samples().bound(0).time, probe.medianSoFar()]).toEqual([
-    summarize(times),
-    bound,
-    times[0] ?? null,
-  ]);
+  expect(end(99).t100).toEqual(summarize(times));
+  expect([probe.samples().bound(0).time, probe.medianSoFar()]).toEqual([bound, times[0] ?? null]);
 });
 
 test("a holder that goes down no longer counts as reached", () => {
@@ -146,12 +136,8 @@ test.for([
   const { publish, end, probe } = tracking(2, { selection });
   for (const [time, key] of published.split(" ").entries()) publish(time, { key })(time, 2);
   const measured = end(9);
-  expect([measured.keys, measured.complete, probe.hops(), probe.samples().workload().kinds]).toEqual([
-    keys,
-    count,
-    [0, count],
-    kinds,
-  ]);
+  expect([measured.keys, measured.complete]).toEqual([keys, count]);
+  expect([probe.hops(), probe.samples().workload().kinds]).toEqual([[0, count], kinds]);
 });
 
 test("an application's write is timed from the call, and a repair of it is no new update", () => {

@@ -116,11 +116,12 @@ describe("invariants: converge", () => {
     expect(() => verdict({ protocol: { name: "p", start, ...declared } })).toThrow(message);
   });
 
+  /** A folder with a scenario `s.yaml`, whose protocol is this code. */
+  const folderOf = (code: string, more = {}) =>
+    folderWith({ "s.yaml": JSON.stringify({ ...fields, protocol: { module: "p.mjs" }, ...more }), "p.mjs": code });
+
   test("tells code that reports nothing what to call", async () => {
-    const folder = folderWith({
-      "s.yaml": JSON.stringify({ ...fields, protocol: { module: "p.mjs" } }),
-      "p.mjs": 'export default { name: "p", start: () => ({ publish() {} }) };',
-    });
+    const folder = folderOf('export default { name: "p", start: () => ({ publish() {} }) };');
     const { out } = await gossipsim(folder, ["run", "s.yaml", "--allow-code", "--no-charts"]);
     expect(out).toMatch(/delivery was reported with host\.deliver.*neither host\.state nor/s);
     expect(out).not.toMatch(/did not reach|never got/);
@@ -130,22 +131,10 @@ describe("invariants: converge", () => {
     "%s tells it too",
     { tags: "slow" },
     async (name, ...flags) => {
-      const folder = folderWith({
-        "s.yaml": JSON.stringify({
-          ...fields,
-          protocol: { module: "p.mjs" },
-          sweep: { "cluster.nodes": [3, 4] },
-        }),
-        "p.mjs": 'export default { name: "p", start: () => ({ publish: (mail) => mail.deliver?.() }) };',
-      });
-      const { out } = await gossipsim(folder, [
-        name,
-        "s.yaml",
-        "--allow-code",
-        "--no-html",
-        ...flags,
-        name === "check" ? "--update" : "--no-charts",
-      ]);
+      const code = 'export default { name: "p", start: () => ({ publish: (mail) => mail.deliver?.() }) };';
+      const folder = folderOf(code, { sweep: { "cluster.nodes": [3, 4] } });
+      const last = name === "check" ? "--update" : "--no-charts";
+      const { out } = await gossipsim(folder, [name, "s.yaml", "--allow-code", "--no-html", ...flags, last]);
       expect(out).toContain("delivery was reported with host.deliver");
       expect(out).not.toContain("did not reach");
     },
@@ -161,8 +150,7 @@ describe("invariants: converge", () => {
   } };`;
 
   test.each(["", "// No need for host.deliver."])("judges states whatever the source says: %j", async (comment) => {
-    const scenario = JSON.stringify({ ...fields, protocol: { module: "p.mjs" } });
-    const folder = folderWith({ "s.yaml": scenario, "p.mjs": `${comment}\n${flood}` });
+    const folder = folderOf(`${comment}\n${flood}`);
     await expect(assertScenario(`${folder}/s.yaml`, { allowCode: true })).resolves.toBeDefined();
   });
 

@@ -2,7 +2,6 @@ import { expect, test } from "vitest";
 import { withKindMetrics } from "../../../src/measure/metrics/kind-metrics.ts";
 import { maxExactValues, Sample } from "../../../src/measure/stats/sample.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";
-import { modules } from "../modules.ts";
 import { reportOf } from "../support.ts";
 
 function sampleOf(known: readonly number[], censored: readonly number[] = []): Sample {
@@ -83,7 +82,7 @@ test("of a flood along a line, it is the middle half of the times to the farther
     // These take 4, 3, 2 and 4 hops of 1 ms.
     workload: [1, 2, 3, 5].map((from) => ({ key: from < 3 ? "a:{node}" : "b:{node}", from, size: "1 B" })),
   };
-  expect(withKindMetrics(reportOf(fields, modules)).metrics).toMatchObject({
+  expect(withKindMetrics(reportOf(fields)).metrics).toMatchObject({
     "dissemination.t99.iqm": 3.5e6,
     "dissemination.t99.iqm.b:*": 3e6,
   });

@@ -21,12 +21,9 @@ test.for([
 
 test("its quantiles are rounded up within the maximum, and a copy is independent", () => {
   const histogram = new Histogram();
-  for (const [value, times] of [
-    [128, 4],
-    [1000, 1],
-    [64, 5],
-  ])
-    histogram.add(value, times);
+  histogram.add(128, 4);
+  histogram.add(1000, 1);
+  histogram.add(64, 5);
   const copy = histogram.copy();
   histogram.add(1, 99);
   expect(copy.summary()).toEqual({ count: 10, mean: 183.2, min: 64, p50: 65, p90: 131, p99: 1000, max: 1000 });
@@ -67,10 +64,6 @@ test("over seeds, censored runs rank after exact ones, and missing runs count as
     median: 4,
     interval: [expect.closeTo(17 - 13 * 12.706), expect.closeTo(17 + 13 * 12.706)],
   });
-  expect([median([30, 100, 4, 5]), ratioOf(undefined, 1), ratioOf(1, undefined), ratioOf(1, 0)]).toEqual([
-    5,
-    null,
-    null,
-    null,
-  ]);
+  expect(median([30, 100, 4, 5])).toBe(5);
+  expect([ratioOf(undefined, 1), ratioOf(1, undefined), ratioOf(1, 0)]).toEqual([null, null, null]);
 });

@@ -21,11 +21,8 @@ test("the advised number of seeds shows a difference of that size", () => {
   const differences = [3, -1, 2, 0, 1];
   const one = { metric: "bytes.wire", tests: 1 };
   const more = Array.from({ length: seedsToShow(differences, one) }, (_, index) => differences[index % 5]);
-  expect([isSignificant(differences, one), isSignificant(more, one), seedsToShow([1, -1], one)]).toEqual([
-    false,
-    true,
-    null,
-  ]);
+  expect([isSignificant(differences, one), isSignificant(more, one)]).toEqual([false, true]);
+  expect(seedsToShow([1, -1], one)).toBeNull();
 });
 
 test("Fisher's test gives the chances of the lady tasting tea, and copes with large counts", () => {

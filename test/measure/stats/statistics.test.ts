@@ -1,7 +1,8 @@
-import { expect, it } from "vitest";
+import { expect, it, test } from "vitest";
 import { Histogram } from "../../../src/measure/stats/histogram.ts";
 import { maxExactValues, Sample } from "../../../src/measure/stats/sample.ts";
-import { replicate, studentT975, summarize } from "../../../src/measure/stats/statistics.ts";
+import { replicate, studentT975, summarize, summarizeTally } from "../../../src/measure/stats/statistics.ts";
+import fc from "../../property.ts";
 
 it("summarizes by nearest rank", () => {
   expect(summarize([5, 1, 4, 2, 3])).toEqual({ count: 5, mean: 3, min: 1, p50: 3, p90: 5, p99: 5, max: 5 });
@@ -71,13 +72,20 @@ it("summarizes small samples exactly, and large ones within 1/256", { tags: "slo
   const exact = summarize(values);
   const { p50, p90, p99, ...rest } = sample.summary();
   expect(rest).toEqual({ count: exact.count, mean: exact.mean, min: exact.min, max: exact.max });
-  for (const [rounded, value] of [
-    [p50, exact.p50],
-    [p90, exact.p90],
-    [p99, exact.p99],
-  ] as const) {
-    expect(rounded!).toBeGreaterThanOrEqual(value! - 2 ** -20);
-    expect(rounded!).toBeLessThan(value! * (1 + 1 / 256));
+  for (const [name, rounded] of Object.entries({ p50, p90, p99 })) {
+    expect(rounded!).toBeGreaterThanOrEqual(exact[name] - 2 ** -20);
+    expect(rounded!).toBeLessThan(exact[name] * (1 + 1 / 256));
   }
   expect(sample.quantile(90)).toBe(p90);
+});
+
+test("a tally has the summary of its sample", async () => {
+  await fc.assert(
+    fc.property(fc.array(fc.nat(12), { maxLength: 300, size: "max" }), (sample) => {
+      const tally = new Map(
+        sample.map((value) => [value, { count: sample.filter((other) => other === value).length }]),
+      );
+      expect(summarizeTally(tally)).toEqual(summarize(sample));
+    }),
+  );
 });

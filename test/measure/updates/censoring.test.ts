@@ -12,38 +12,22 @@ import { tryScenario } from "../../../src/tools/explore/trial.ts";
 import fc from "../../property.ts";
 import { decidingCaseProbe, run } from "../../running.ts";
 import { isRelease } from "../../tier.ts";
-import { reportOf, scenarioOf } from "../support.ts";
+import { quietStar, reportOf, scenarioOf } from "../support.ts";
 
 const [ms, second] = [1e6, 1e9];
 /** Sending and receiving a message with one info. */
 const processing = 128e3;
 
-/** Nodes 2 and 3 dial node 1, 100 ms away, and nothing is published but what a test adds. */
-function star(workload: object[], fields: object = {}) {
-  return reportOf({
-    duration: "20 s",
-    cluster: {
-      nodes: 3,
-      descriptors: false,
-      join: "first",
-      start: { ids: "at-start", within: "0 s", listen: "early" },
-    },
-    network: { sites: { latency: "100 ms" } },
-    protocol: { preset: "cockroach-2.1", clientsInterval: "off" },
-    workload: [{ key: "sentinel", from: 1, at: "1 s", size: "1 B" }, ...workload],
-    ...fields,
-  });
-}
+const star = (workload: object[], fields: object = {}) => reportOf({ ...quietStar(workload), ...fields });
 const x = (at: string, more: object = {}) => ({ key: "x", from: 1, at, size: "64 B", ...more });
 const findings = ({ verdicts }: ReturnType<typeof reportOf>) => verdicts.map(({ met, finding }) => [met, finding]);
 const cutOff3 = (at: string, more: object = {}) => ({ partition: [[1, 2], [3]], at, ...more });
 
 describe("a version that a live node lacks at the end", () => {
+  const neverReaching3 = (fields: object) => star([x("10 s")], { faults: [cutOff3("5 s")], ...fields });
+
   test("took at least its age, to the shares of the nodes that it did not reach", () => {
-    const { metrics, censored, measurements } = star([x("10 s")], {
-      faults: [cutOff3("5 s")],
-      measure: { from: "2 s" },
-    });
+    const { metrics, censored, measurements } = neverReaching3({ measure: { from: "2 s" } });
     expect(metrics).toMatchObject({
       "dissemination.complete": 0,
       "dissemination.incomplete": 1,
@@ -64,7 +48,7 @@ describe("a version that a live node lacks at the end", () => {
       { min: "9 s", over: "median" },
       { min: "11 s", over: "p95" },
     ];
-    const report = star([x("10 s")], { faults: [cutOff3("5 s")], expect: { "dissemination.t99": limits } });
+    const report = neverReaching3({ expect: { "dissemination.t99": limits } });
     expect(findings(report)).toEqual([
       [false, "> 10 s, at most 3 s expected (it never finished)"],
       [false, "> 10 s, at most 15 s expected (it never finished)"],
@@ -83,10 +67,7 @@ describe("a version that a live node lacks at the end", () => {
       { nodes: [2] },
       { to: "8 s", keys: "*" },
     ];
-    const { verdicts } = star([x("10 s")], {
-      faults: [cutOff3("5 s")],
-      expect: { "dissemination.t100": parts.map(limit) },
-    });
+    const { verdicts } = neverReaching3({ expect: { "dissemination.t100": parts.map(limit) } });
     expect(verdicts.map(({ met }) => met)).toEqual([false, false, false, true, true, true]);
   });
 
@@ -287,47 +268,45 @@ test("making a partition permanent never turns a violated limit on time into a m
     window: fc.constantFrom({}, { from: "2 s" }, { to: "20 s" }),
     isOpenLoop: fc.boolean(),
   });
-  await fc.assert(
-    fc.property(world, ({ seed, nodes, side, preset, at, lasts, restartAt, window, isOpenLoop }) => {
-      const ids = Array.from({ length: nodes }, (_, index) => index + 1);
-      const cut = Math.min(side, nodes - 1);
-      const fieldsWith = (end: object) => ({
-        seed,
-        duration: "30 s",
-        cluster: { nodes },
-        network: { sites: { latency: "10 ms" } },
-        protocol: { preset },
-        ...(isOpenLoop ? openLoop(nodes, preset) : {}),
-        measure: window,
-        faults: [
-          { partition: [ids.slice(0, cut), ids.slice(cut)], at: `${at} s`, ...end },
-          ...(restartAt === null ? [] : [{ crash: [nodes], at: `${restartAt} s`, restart: "1 s" }]),
-        ],
-      });
-      const [healed, permanent] = [reportOf(fieldsWith({ for: `${lasts} s` })), reportOf(fieldsWith({}))];
-      const publishedMeanwhile = () =>
-        reportOf({ ...fieldsWith({}), measure: { ...window, from: `${at} s` } }).metrics["dissemination.published"];
-      // Where no side has a majority, a release may publish nothing. No update is late then, but the split must show.
-      if (permanent.metrics["dissemination.incomplete"] === 0 && publishedMeanwhile() === 0) {
-        expect([isOpenLoop, permanent.metrics.connected]).toEqual([false, 0]);
-        return;
-      }
-      // A release publishes less while it is cut off, so its quantiles, and the mean between two, are of other versions.
-      for (const name of timeMetrics.filter((name) => isOpenLoop || !/\.(?:p\d+|iqm)$/.test(name))) {
-        const [was, is] = [healed.metrics[name]!, permanent.metrics[name]!];
-        // Without a value, or with a lower bound, no limit is met.
-        if (is === null || permanent.censored?.includes(name)) continue;
-        expect(was, name).not.toBeNull();
-        // No split can outlast a partition that never ends, and while the only cut-off node is down, all live nodes can
-        // know each other. There the partition must show in the final state.
-        const isOtherSideDown = cut === nodes - 1 && Math.floor(is / 1e9) === restartAt;
-        const isExempt = name === "recovery.split" || (name === "membership.time" && isOtherSideDown);
-        if (isExempt && is < was) expect(permanent.metrics.connected).toBe(0);
-        else expect(is, name).toBeGreaterThanOrEqual(was);
-      }
-    }),
-    { numRuns: isRelease ? 300 : 15 },
-  );
+  const property = fc.property(world, ({ seed, nodes, side, preset, at, lasts, restartAt, window, isOpenLoop }) => {
+    const ids = Array.from({ length: nodes }, (_, index) => index + 1);
+    const cut = Math.min(side, nodes - 1);
+    const fieldsWith = (end: object) => ({
+      seed,
+      duration: "30 s",
+      cluster: { nodes },
+      network: { sites: { latency: "10 ms" } },
+      protocol: { preset },
+      ...(isOpenLoop ? openLoop(nodes, preset) : {}),
+      measure: window,
+      faults: [
+        { partition: [ids.slice(0, cut), ids.slice(cut)], at: `${at} s`, ...end },
+        ...(restartAt === null ? [] : [{ crash: [nodes], at: `${restartAt} s`, restart: "1 s" }]),
+      ],
+    });
+    const [healed, permanent] = [reportOf(fieldsWith({ for: `${lasts} s` })), reportOf(fieldsWith({}))];
+    const publishedMeanwhile = () =>
+      reportOf({ ...fieldsWith({}), measure: { ...window, from: `${at} s` } }).metrics["dissemination.published"];
+    // Where no side has a majority, a release may publish nothing. No update is late then, but the split must show.
+    if (permanent.metrics["dissemination.incomplete"] === 0 && publishedMeanwhile() === 0) {
+      expect([isOpenLoop, permanent.metrics.connected]).toEqual([false, 0]);
+      return;
+    }
+    // A release publishes less while it is cut off, so its quantiles, and the mean between two, are of other versions.
+    for (const name of timeMetrics.filter((name) => isOpenLoop || !/\.(?:p\d+|iqm)$/.test(name))) {
+      const [was, is] = [healed.metrics[name]!, permanent.metrics[name]!];
+      // Without a value, or with a lower bound, no limit is met.
+      if (is === null || permanent.censored?.includes(name)) continue;
+      expect(was, name).not.toBeNull();
+      // No split can outlast a partition that never ends, and while the only cut-off node is down, all live nodes can
+      // know each other. There the partition must show in the final state.
+      const isOtherSideDown = cut === nodes - 1 && Math.floor(is / 1e9) === restartAt;
+      const isExempt = name === "recovery.split" || (name === "membership.time" && isOtherSideDown);
+      if (isExempt && is < was) expect(permanent.metrics.connected).toBe(0);
+      else expect(is, name).toBeGreaterThanOrEqual(was);
+    }
+  });
+  await fc.assert(property, { numRuns: isRelease ? 300 : 15 });
 });
 
 test("a run without faults has nothing censored, whenever it ends", { tags: "slow" }, async () => {
@@ -340,22 +319,17 @@ test("a run without faults has nothing censored, whenever it ends", { tags: "slo
     loss: fc.constantFrom("0 %", "3 %"),
     key: fc.constantFrom("x", "x:{node}"),
   });
-  await fc.assert(
-    fc.property(world, ({ seed, end, nodes, preset, latency, loss, key }) => {
-      const { metrics, censored } = reportOf({
-        seed,
-        duration: `${end} ms`,
-        cluster: { nodes },
-        network: { sites: { latency }, loss },
-        protocol: { preset },
-        workload: [{ use: preset }, { key, from: "all", every: "500 ms", size: "20 B" }],
-      });
-      expect([metrics["dissemination.incomplete"], metrics["dissemination.delivered"], censored]).toEqual([
-        0,
-        1,
-        undefined,
-      ]);
-    }),
-    { numRuns: isRelease ? 200 : 10 },
-  );
+  const property = fc.property(world, ({ seed, end, nodes, preset, latency, loss, key }) => {
+    const { metrics, censored } = reportOf({
+      seed,
+      duration: `${end} ms`,
+      cluster: { nodes },
+      network: { sites: { latency }, loss },
+      protocol: { preset },
+      workload: [{ use: preset }, { key, from: "all", every: "500 ms", size: "20 B" }],
+    });
+    expect(metrics).toMatchObject({ "dissemination.incomplete": 0, "dissemination.delivered": 1 });
+    expect(censored).toBeUndefined();
+  });
+  await fc.assert(property, { numRuns: isRelease ? 200 : 10 });
 });

@@ -3,31 +3,29 @@ import { Simulation } from "../../../src/index.ts";
 import { briefSummary } from "../../../src/report/run/summary/terminal.ts";
 import { namedBy } from "../../report/run/causes/named.ts";
 import { begin, measure, run } from "../../running.ts";
-import { modules } from "../modules.ts";
 import { reportOf, scenarioOf } from "../support.ts";
 
 const item = (more = {}) => ({ key: "x", from: 1, at: "1 s", size: "8 B", ...more });
 /** Three nodes in a line, 100 ms apart. */
 const line = (workload: object[], more = {}) =>
-  reportOf(
-    {
-      duration: "5 s",
-      protocol: { module: "./flood.mjs" },
-      cluster: { nodes: 3, overlay: "line" },
-      network: { sites: { latency: "100 ms" } },
-      workload,
-      ...more,
-    },
-    modules,
-  );
+  reportOf({
+    duration: "5 s",
+    protocol: { module: "./flood.mjs" },
+    cluster: { nodes: 3, overlay: "line" },
+    network: { sites: { latency: "100 ms" } },
+    workload,
+    ...more,
+  });
 const accountOf = ({ measurements }) => measurements.dissemination.account;
 const row = (report, label: string) =>
   new RegExp(`^ +(?:delivery +)?${label} +(.*)`, "m").exec(briefSummary(report, 1000, []))?.[1];
 const app = (options: object, more = {}) =>
-  reportOf(
-    { duration: "7 s", cluster: { nodes: 4, overlay: "star" }, workload: [{ module: "./app.mjs", options }], ...more },
-    modules,
-  );
+  reportOf({
+    duration: "7 s",
+    cluster: { nodes: 4, overlay: "star" },
+    workload: [{ module: "./app.mjs", options }],
+    ...more,
+  });
 
 describe("a run goes on", () => {
   test("until its last update has arrived, and hardly longer", () => {
@@ -173,15 +171,7 @@ describe("a value is not delivered", () => {
       protocol: { preset },
       cluster: { nodes: 4, start: { order: "ids" }, overlay: "full-mesh" },
       workload: [item({ from: [1, 3], at: "4.5 s", every: "1 s" })],
-      faults: [
-        {
-          at: "3 s",
-          partition: [
-            [1, 2],
-            [3, 4],
-          ],
-        },
-      ],
+      faults: [{ at: "3 s", partition: [["1-2"], ["3-4"]] }],
     });
     expect(metrics["dissemination.delivered"]).toBe(1 / 3);
   });

@@ -5,9 +5,8 @@ import { scenarioOfSeed } from "../../../src/scenario/overlay/of-seed.ts";
 import type { Probe } from "../../../src/simulation/trace.ts";
 import fc, { cases } from "../../property.ts";
 import { measure, run } from "../../running.ts";
-import { modules } from "../modules.ts";
 import { ids, s } from "../rig.ts";
-import { scenarioOf } from "../support.ts";
+import { barbellOf, scenarioOf } from "../support.ts";
 
 const seconds = 20;
 const between = (min: number, max: number) => fc.integer({ min, max });
@@ -23,18 +22,6 @@ const protocols = fc.constantFrom<object>(
   { preset: "memberlist-lan" },
   { preset: "consul-lan" },
 );
-
-function barbellOf(nodes: number) {
-  const half = nodes >> 1;
-  const [left, right] = [`1-${half}`, `${half + 1}-${nodes}`];
-  return {
-    edges: [
-      [left, left],
-      [right, right],
-      [half, half + 1],
-    ],
-  };
-}
 
 function overlays(nodes: number) {
   const barbell = barbellOf(nodes);
@@ -140,7 +127,7 @@ function lastArrivalIn({ stored, starts }: ReturnType<typeof plainLog>): number 
 
 function scenarioFor(fields: object, length: number, seed: number) {
   try {
-    return scenarioOfSeed(scenarioOf({ version: 2, warmup: "3 s", ...fields, duration: `${length} s` }, modules), seed);
+    return scenarioOfSeed(scenarioOf({ version: 2, warmup: "3 s", ...fields, duration: `${length} s` }), seed);
   } catch (error) {
     // Two outages may hit the same node.
     fc.pre(!/down already|already down/.test(String(error)));

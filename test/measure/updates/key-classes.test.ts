@@ -36,20 +36,12 @@ test.for([
 
 test("measure.keys narrows a kind, and its wildcard merges none", () => {
   const [some, all] = [["eu.*", "conf*"], ["*"]].map((keys) => keyClassesOf(scenarioWith(keys)));
-  expect([some.selection, ...["eu.1", "us.1", "conf:1", "conf:2"].map(some.kindOf)]).toEqual([
-    "some",
-    "eu.*",
-    "*.*",
-    "conf:1",
-    "conf*",
-  ]);
+  expect(some.selection).toBe("some");
+  expect(["eu.1", "us.1", "conf:1", "conf:2"].map(some.kindOf)).toEqual(["eu.*", "*.*", "conf:1", "conf*"]);
   expect(keyClassesOf({ ...base, measure: { keys: ["a"] } }).selection).toBe("some");
   expect([all.selection, all.kindOf("a:1")]).toEqual(["all", "a:*"]);
-  expect(workload.map((item) => keyClassesOf({ ...base, workload: [item] }).selection)).toEqual([
-    "some",
-    "some",
-    "users if any",
-  ]);
+  const selections = workload.map((item) => keyClassesOf({ ...base, workload: [item] }).selection);
+  expect(selections).toEqual(["some", "some", "users if any"]);
 });
 
 test("patterns are known before a run", () => {

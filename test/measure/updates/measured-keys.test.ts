@@ -5,7 +5,6 @@ import { deliveryGapOf } from "../../../src/report/compare/delivery-gap.ts";
 import { sideBySide } from "../../../src/report/compare/sides.ts";
 import { terminalSummary } from "../../../src/report/run/summary/terminal.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
-import { modules } from "../modules.ts";
 import { reportOf, scenarioOf } from "../support.ts";
 
 const item = (key: string, more = {}) => ({ key, from: 1, at: "3 s", size: "8 B", ...more });
@@ -30,7 +29,7 @@ describe("the user's keys", () => {
 
   test("include those of a recording and of an application, beside background traffic", () => {
     const workload = [{ use: "cockroach-25.4" }, { replay: "r.csv" }, { module: "./app.mjs" }];
-    const files = { ...modules, "r.csv": "time,node,key,size\n3 s,1,job7,8 B\n4 s,2,job8,8 B\n" };
+    const files = { "r.csv": "time,node,key,size\n3 s,1,job7,8 B\n4 s,2,job8,8 B\n" };
     const { keys, published } = reportOf({ ...small, workload }, files).measurements.dissemination;
     expect([keys, published]).toEqual([["job*", "load:*"], 2 + 3 * 2]);
   });
@@ -44,7 +43,7 @@ describe("the user's keys", () => {
       "dissemination.t99": { max: "1 s", from: "1 s" },
       "readable.keys": { min: 1 },
     };
-    const { metrics, measurements, verdicts } = reportOf({ ...silent, expect: limits }, modules);
+    const { metrics, measurements, verdicts } = reportOf({ ...silent, expect: limits });
     expect(metrics).toMatchObject({ "dissemination.published": 0, "dissemination.t99.p50": null, "readable.keys": 0 });
     expect(verdicts.map(({ met }) => met)).toEqual(Array(5).fill(false));
     expect(measurements.expected.map(({ note }) => note)).toEqual(Array(5).fill("the application published nothing"));
@@ -55,12 +54,8 @@ describe("the user's keys", () => {
       "dissemination.deliveries": { max: 0 },
       "dissemination.delivered": { min: "100 %", keys: "node:*" },
     };
-    expect(reportOf({ ...silent, expect: ofWatcher }, modules).verdicts.map(({ met }) => met)).toEqual([
-      true,
-      true,
-      true,
-      true,
-    ]);
+    const watched = reportOf({ ...silent, expect: ofWatcher });
+    expect(watched.verdicts.map(({ met }) => met)).toEqual(Array(4).fill(true));
   });
 
   test("give way to housekeeping in a stepped run only if the test brings no application", async () => {
@@ -88,10 +83,8 @@ describe("the user's keys", () => {
     expect(all.metrics["dissemination.published"]).toBeGreaterThan(1 + nodes.metrics["dissemination.published"]);
     // Only the split into updates and background follows the keys.
     const counted = ({ costs: _, perSecond: { updates: __, ...series }, ...rest }) => ({ ...rest, series });
-    expect([all.fingerprint, counted(all.measurements.bytes)]).toEqual([
-      own.fingerprint,
-      counted(own.measurements.bytes),
-    ]);
+    expect(all.fingerprint).toBe(own.fingerprint);
+    expect(counted(all.measurements.bytes)).toEqual(counted(own.measurements.bytes));
     const { workload, infosByKey } = own.measurements.bytes;
     expect(workload).toBe(infosByKey.find(({ key }) => key === "x").bytes);
     expect(() => scenarioOf({ ...small, workload: [item("config")], measure: { keys: "confg" } })).toThrow(

@@ -14,16 +14,16 @@ const queue = (kind: string, node: number, load: object) => ({
   queue: { loadAt: () => ({ ...idle, queuedBytes: 5, drops: 0, longestWait: 0, ...load }) },
 });
 
+/** The utilization of node 1 after these events, each with its time and the processor's work until then. */
+function utilizationAfter(nodes: number, ...events: [event: string, time: number, busy: number][]) {
+  const [probe, load] = [withTable((table) => processorsProbe(nodes, table)), { ...idle }];
+  for (const [event, time, busy] of events) probe[event](time, 1, null, Object.assign(load, { busy }));
+  return probe.measurement().busy;
+}
+
 test("a shared processor's work counts for a node only while that node is up", () => {
-  const [probe, load] = [withTable((table) => processorsProbe(2, table)), { ...idle }];
-  for (const [event, time, busy] of [
-    ["nodeUp", 10, 1],
-    ["nodeDown", 20, 3],
-    ["nodeUp", 30, 9],
-    ["ended", 40, 12],
-  ])
-    probe[event](time, 1, null, Object.assign(load, { busy }));
-  expect(probe.measurement().busy).toEqual(summarize([(2 + 3) / 20]));
+  const busy = utilizationAfter(2, ["nodeUp", 10, 1], ["nodeDown", 20, 3], ["nodeUp", 30, 9], ["ended", 40, 12]);
+  expect(busy).toEqual(summarize([(2 + 3) / 20]));
 });
 
 test("utilization is at most 1, and the backlog is the longest of a node's lives", () => {
@@ -37,16 +37,12 @@ test("utilization is at most 1, and the backlog is the longest of a node's lives
 });
 
 test("utilization leaves out the warm-up, and the lives that ended in it", () => {
-  const [probe, load] = [withTable((table) => processorsProbe(1, table)), { ...idle }];
-  for (const [event, time, busy] of [
+  const firstLife = [
     ["nodeUp", 0, 0],
     ["nodeDown", 5, 5],
-    ["nodeUp", 6, 5],
-    ["warmedUp", 10, 9],
-    ["ended", 30, 14],
-  ])
-    probe[event](time, 1, null, Object.assign(load, { busy }));
-  expect(probe.measurement().busy).toEqual(summarize([5 / 20]));
+  ];
+  const busy = utilizationAfter(1, ...firstLife, ["nodeUp", 6, 5], ["warmedUp", 10, 9], ["ended", 30, 14]);
+  expect(busy).toEqual(summarize([5 / 20]));
 });
 
 const scenario = instantPair();
@@ -153,10 +149,8 @@ test.for([
   ],
 ])("queues are reported for drops, or else for a wait of a second: %j", ([loads, expected]) => {
   const probe = queueingProbe();
-  probe.queues(
-    0,
-    loads.map((load, index) => queue("link", index, load)),
-  );
+  const queues = loads.map((load, index) => queue("link", index, load));
+  probe.queues(0, queues);
   expect(probe.measurement()).toStrictEqual(expected);
 });
 

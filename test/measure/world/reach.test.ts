@@ -65,10 +65,8 @@ test("a crash cuts only a fixed overlay that the protocol keeps to, but splits a
 test("two clusters that are apart are no split", () => {
   const scenario = { ...free, cluster: { nodes: [1, 1, 2, 2].map((cluster) => ({ cluster })) } };
   const halves = partition([1, 2], [3, 4]);
-  expect([[halves], [halves, partition([1], [2])]].map((faults) => isSplitAtEnd(reachOf(faults, scenario)))).toEqual([
-    false,
-    true,
-  ]);
+  expect(isSplitAtEnd(reachOf([halves], scenario))).toBe(false);
+  expect(isSplitAtEnd(reachOf([halves, partition([1], [2])], scenario))).toBe(true);
 });
 
 test("nodes were apart up to the very moment at which their partition healed", () => {
