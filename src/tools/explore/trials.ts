@@ -94,8 +94,10 @@ const trialSchema = z.strictObject({
   metrics: z.record(z.string(), z.number().nullable()).nullable(),
   censored: z.array(z.string()).exactOptional(),
   events: z.number().exactOptional(),
+  comparesStates: z.literal(true).exactOptional(),
+  agreedLate: z.literal(true).exactOptional(),
   situations: z.array(z.string()),
-});
+} satisfies Record<keyof Trial, z.ZodType>);
 
 const trialFormat: JournalFormat<FinishedTrial> = {
   name: "gossipsim-exploration/1",

@@ -1,9 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { SystemError } from "../../../src/kernel/user-error.ts";
 import { createInlineSimulator } from "../../../src/runner/threads/inline-simulator.ts";
 import type { Simulator } from "../../../src/runner/threads/simulator.ts";
-import { folderWith, gossipsim } from "../../cli/support.ts";
+import { folderWith, gossipsim, read, repository } from "../../cli/support.ts";
 
 /** The longer the latency, the later is membership complete. */
 const scenario = `name: three
@@ -13,6 +14,18 @@ network: { sites: { latency: 100 ms }, loss: 1 % }
 explore: { metric: membership.time, vary: { network.sites.latency: { from: 50 ms, to: 200 ms } } }
 `;
 const args = ["explore", "three.yaml", "--runs", "16", "--shrink", "20", "--no-charts"];
+
+/** Counts the runs that the journal did not have. After `most` of them, the command breaks off. */
+async function counted(folder: string, command: string[], most = Infinity) {
+  let runs = 0;
+  const inner = createInlineSimulator();
+  const ask: Simulator["ask"] = (job, onProgress) => {
+    if (job.question.about === "trial" && runs++ === most) throw new SystemError("no thread is left");
+    return inner.ask(job, onProgress);
+  };
+  const { out } = await gossipsim(folder, command, { createSimulator: async () => ({ ...inner, ask }) });
+  return { out, runs };
+}
 
 describe("explore", () => {
   test("finds a worse run, and writes the smallest scenario that shows it", { tags: "slow" }, async () => {
@@ -27,20 +40,19 @@ describe("explore", () => {
     const run = await gossipsim(folder, ["run", "reports/three-explore/worst.yaml", "--json", "--quiet"]);
     expect(run.code).toBe(1);
 
-    // The journal has every run, so that the same command goes on, or only reports again.
-    let runs = 0;
-    const createSimulator = async (): Promise<Simulator> => {
-      const inner = createInlineSimulator();
-      return {
-        ...inner,
-        ask: (job, onProgress) => {
-          if (job.question.about === "trial") runs++;
-          return inner.ask(job, onProgress);
-        },
-      };
-    };
-    expect((await gossipsim(folder, args, { createSimulator })).out).toBe(out);
-    expect(runs).toBe(0);
+    expect(await counted(folder, args)).toEqual({ out, runs: 0 });
+  });
+
+  test("resumes a search of a module that reports its state", { tags: "slow" }, async () => {
+    const text = `version: 2
+nodes: 3
+network: { latency: 5 ms }
+protocol: { module: push.mjs }
+expect: { invariants: converge }`;
+    const folder = folderWith({ "push.yaml": text, "push.mjs": read(repository, "examples/protocols/push.mjs") });
+    const search = ["explore", "push.yaml", "--faults", "--runs", "4", "--no-charts", "--allow-code", "-j", "1"];
+    await counted(folder, search, 3);
+    expect(await counted(folder, search)).toEqual({ out: expect.stringContaining("(4 runs)"), runs: 1 });
   });
 
   test.each([
