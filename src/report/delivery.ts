@@ -1,5 +1,6 @@
 import { sumBy } from "../kernel/sum.ts";
 import type { Duration } from "../kernel/time.ts";
+import { second } from "../kernel/time.ts";
 import { formatCount, formatDuration, formatPercent } from "../kernel/units.ts";
 import type { Measurements } from "../measure/measurements.ts";
 import type { MetricValues } from "../measure/metrics/metric-values.ts";
@@ -25,7 +26,8 @@ export function formatShortfall(runs: Runs, deadline?: Duration): string | null 
 
 /** As in " within 2 min after the end", for the shortest time that a run waited in vain; empty if none did. */
 function formatWait(runs: Runs): string {
-  const waits = runs.flatMap(({ metrics }) => metrics.waitedInVain ?? []);
+  // A run stops waiting at once for what is overdue behind a lasting partition, and so short a wait explains nothing.
+  const waits = runs.flatMap(({ metrics }) => metrics.waitedInVain ?? []).filter((wait) => wait >= second);
   return waits.length === 0 ? "" : ` within ${formatDuration(Math.min(...waits))} after the end`;
 }
 

@@ -156,6 +156,9 @@ describe("a broken cluster", () => {
     expect(findings(short)).toEqual([[false, expect.stringMatching(/^9\.\d+ s/)]]);
     expect([forGood, short].map(({ runs, scenario }) => defectsOf(runs, scenario).length > 0)).toEqual([true, false]);
     expect(formatShortfall([forGood])).toMatch(/^\d+ of \d+ updates did not reach every node$/);
+    const waiting = (waitedInVain: number) => formatShortfall([{ metrics: { ...forGood.metrics, waitedInVain } }]);
+    expect(waiting(1e6)).toBe(formatShortfall([forGood]));
+    expect(waiting(3e9)).toMatch(/ within 3 s after the end$/);
     expect([formatShortfall([short]), forGood.metrics["settled.time"]]).toEqual([null, null]);
   });
 
