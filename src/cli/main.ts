@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import v8 from "node:v8";
 import { setEnvironmentData } from "node:worker_threads";
-import { orNull } from "../runner/or-null.ts";
+import { orNull } from "../kernel/or-null.ts";
 import { CodeCache, codeCacheKey } from "../runner/threads/code-cache.ts";
 import type * as Program from "./run-process.ts";
 import { tuneV8 } from "./tune-v8.ts";

@@ -28,6 +28,11 @@ export function meanOrNull(values: readonly number[]): number | null {
   return values.length === 0 ? null : mean(values);
 }
 
+/** The largest of the values that are there; null for none. */
+export function maxOrNull(values: readonly (number | null | undefined)[]): number | null {
+  return values.reduce<number | null>((most, one) => (one == null ? most : Math.max(most ?? one, one)), null);
+}
+
 /** The unbiased variance of a sample of at least two values. */
 export function sampleVariance(values: readonly number[]): number {
   return squaredDeviations(values) / (values.length - 1);

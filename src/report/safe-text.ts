@@ -1,3 +1,5 @@
+import { unicodeEscapes } from "../kernel/json.ts";
+
 /**
  * Text from outside (keys, names, messages, values of scenario files and reports) may hold characters that steer a
  * terminal, turn the reading direction or hide. Every output format uses these functions; its own quoting (HTML, XML,
@@ -13,7 +15,7 @@ const invisible =
 
 /** Replaces invisible characters by their code, such as `\u001b` for escape. Lines stay lines. */
 export function visibleText(text: string): string {
-  return text.replace(invisible, escaped);
+  return text.replace(invisible, unicodeEscapes);
 }
 
 /**
@@ -45,11 +47,7 @@ function isNumber(text: string): boolean {
  */
 export function inertOutput(text: string): string {
   return text
-    .replace(/[^\P{Cc}\n\t]/gu, escaped)
-    .replace(/^([^\S\n\r\u2028\u2029]*):(?=:)/gm, (_, indent: string) => indent + escaped(":"))
-    .replace(/#(?=#(?:vso)?\[)/gi, escaped);
-}
-
-function escaped(character: string): string {
-  return `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
+    .replace(/[^\P{Cc}\n\t]/gu, unicodeEscapes)
+    .replace(/^([^\S\n\r\u2028\u2029]*):(?=:)/gm, (_, indent: string) => indent + unicodeEscapes(":"))
+    .replace(/#(?=#(?:vso)?\[)/gi, unicodeEscapes);
 }

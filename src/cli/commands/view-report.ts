@@ -1,25 +1,24 @@
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import { orNull } from "../../kernel/or-null.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import { readTextFile, sizeLimit } from "../../node/files/read-file.ts";
 import type { Picture } from "../../report/charts/picture.ts";
 import { type PageFigures, withFiguresBlock } from "../../report/html/figures-block.ts";
 import { renderPage } from "../../report/html/page.ts";
 import { runPage } from "../../report/run/summary/page.ts";
-import { readSource } from "../../runner/files/load-scenario.ts";
+import { readSource, withUserErrors } from "../../runner/files/load-scenario.ts";
 import { pageTemplate } from "../../runner/files/page-template.ts";
 import { presentStored, readReport } from "../../runner/files/read-report.ts";
 import { writeReportFile } from "../../runner/files/report-file.ts";
 import { checkReplaceable, isReplaceable } from "../../runner/files/report-files.ts";
 import { readPicture } from "../../runner/files/report-parts.ts";
 import { readStoredFigures, type StoredFigures } from "../../runner/files/stored-figures.ts";
-import { orNull } from "../../runner/or-null.ts";
 import type { Io } from "../../runner/terminal/io.ts";
 import { type ChartSettings, chosenFigures } from "../../scenario/charts.ts";
 import { defaultScenarioFile } from "../../scenario/default-scenario.ts";
 import { readLayers } from "../../scenario/layers.ts";
 import { completeStudy } from "../../scenario/parse.ts";
-import { ScenarioError } from "../../scenario/scenario-error.ts";
 import { allRunPictures, type ChartFormat, drawCharts } from "./draw-charts.ts";
 import { openFile } from "./open-file.ts";
 import { readRecording } from "./read-recording.ts";
@@ -136,7 +135,7 @@ function readSettings(stored: ChartSettings, { settingsFile, overrides }: Settin
   if (settingsFile === null && overrides.length === 0) return stored;
   const other = overrides.find((override) => !/^charts[.=]/.test(override));
   if (other !== undefined) throw new UserError(`--set ${other}: view simulates nothing, so it can set only "charts"`);
-  try {
+  return withUserErrors(() => {
     const host = readSource(defaultScenarioFile, [], io);
     const source =
       settingsFile === null
@@ -148,7 +147,5 @@ function readSettings(stored: ChartSettings, { settingsFile, overrides }: Settin
     // Within a valid scenario, mistakes get their usual messages.
     const tree = readLayers(host);
     return completeStudy({ ...tree, entries: new Map(tree.entries).set("charts", charts) }, host.read).charts;
-  } catch (error) {
-    throw error instanceof ScenarioError ? new UserError(...error.lines) : error;
-  }
+  });
 }

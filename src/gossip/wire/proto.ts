@@ -17,13 +17,10 @@ import descriptor from "./proto.generated.json" with { type: "json" };
  */
 export function lookupMessage(name: MessageName): protobuf.Type {
   // Reflecting takes longer than everything else in this layer, and not every run encodes a message.
-  root ??= protobuf.Root.fromJSON(descriptor);
-  let type = types.get(name);
-  if (type === undefined) {
-    type = root.lookupType(name);
-    types.set(name, type);
-  }
-  return type;
+  return types.getOrInsertComputed(name, () => {
+    root ??= protobuf.Root.fromJSON(descriptor);
+    return root.lookupType(name);
+  });
 }
 
 /**

@@ -1,3 +1,4 @@
+import { maxOrNull } from "../../kernel/sum.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Driver } from "../../simulation/driver.ts";
@@ -72,6 +73,5 @@ export function faultsUntilEnd({ faults }: Scenario, endTime: Time): { at: Time;
 }
 
 export function lastBefore(times: readonly Time[], until: Time): Time | null {
-  const earlier = times.filter((time) => time < until);
-  return earlier.length === 0 ? null : earlier.reduce((a, b) => Math.max(a, b));
+  return maxOrNull(times.filter((time) => time < until));
 }

@@ -1,3 +1,5 @@
+import { unicodeEscapes } from "../../kernel/json.ts";
+
 /**
  * Columns of whole numbers as bytes, to be compressed as one piece:
  *
@@ -106,7 +108,7 @@ function readVarint(bytes: Uint8Array, start: number): { readonly value: number;
 
 /** Writes JSON in ASCII, so that each character is one byte. */
 function asciiJson(value: unknown): string {
-  return JSON.stringify(value).replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
+  return JSON.stringify(value).replace(/[^ -~]/g, unicodeEscapes);
 }
 
 /** The bytes that a column takes when stored as its values, and when stored as their differences. */

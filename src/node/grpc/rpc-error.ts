@@ -1,4 +1,5 @@
 import { WireError } from "../../gossip/wire/proto.ts";
+import { orNull } from "../../kernel/or-null.ts";
 
 /** gRPC's status codes, as far as they are used here. */
 export const statusCode = {
@@ -51,7 +52,8 @@ export function statusHeaders({ code, message }: Status): Readonly<Record<string
 export function readStatus(headers: Readonly<Record<string, unknown>>): Status | null {
   const code = headers["grpc-status"];
   if (code === undefined) return null;
-  return { code: Number(code), message: decoded(String(headers["grpc-message"] ?? "")) };
+  const message = String(headers["grpc-message"] ?? "");
+  return { code: Number(code), message: orNull(() => decodeURIComponent(message)) ?? message };
 }
 
 /** The status that the first headers of an answer imply, as from a proxy or a web server; null for a gRPC answer. */
@@ -65,12 +67,4 @@ export function readResponse(headers: Readonly<Record<string, unknown>>): Status
 
 export function isGrpcType(contentType: string): boolean {
   return /^application\/grpc(?:$|[+;])/.test(contentType);
-}
-
-function decoded(message: string): string {
-  try {
-    return decodeURIComponent(message);
-  } catch {
-    return message;
-  }
 }

@@ -1,4 +1,5 @@
 import { createRequire } from "node:module";
+import { orNull } from "../../kernel/or-null.ts";
 import { descriptorShortage } from "./local-failure.ts";
 
 type Snappy = typeof import("snappy");
@@ -12,12 +13,8 @@ let library: Snappy | null | undefined;
 export function snappy(): Snappy | null {
   // Without a file descriptor it would seem to be missing for good.
   if (library === undefined && descriptorShortage() === null) {
-    try {
-      // A CommonJS bundle has no `import.meta`.
-      library = createRequire(import.meta.url ?? process.argv[1])("snappy") as Snappy;
-    } catch {
-      library = null;
-    }
+    // A CommonJS bundle has no `import.meta`.
+    library = orNull(() => createRequire(import.meta.url ?? process.argv[1])("snappy") as Snappy);
   }
   return library ?? null;
 }

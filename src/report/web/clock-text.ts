@@ -1,3 +1,4 @@
+import { orNull } from "../../kernel/or-null.ts";
 import { hour, minute, second, type Time } from "../../kernel/time.ts";
 import { parseDuration } from "../../kernel/units.ts";
 import type { View } from "./view.ts";
@@ -34,9 +35,5 @@ export function ticksOf(span: Span, count: number): { value: Time; label: string
 /** Parses a typed time: `3.2 s`, `800 ms`, `12:03.5`, `1:02:03`, or seconds without a unit. Null if it is invalid. */
 export function parseTime(text: string): Time | null {
   const clock = /^(?:(?:(\d+):)?(\d+):)?([\d.]+)$/.exec(text.trim());
-  try {
-    return parseDuration(clock ? `${clock[1] ?? 0} h ${clock[2] ?? 0} min ${clock[3]} s` : text.trim());
-  } catch {
-    return null;
-  }
+  return orNull(() => parseDuration(clock ? `${clock[1] ?? 0} h ${clock[2] ?? 0} min ${clock[3]} s` : text.trim()));
 }

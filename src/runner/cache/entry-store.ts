@@ -2,9 +2,9 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync } fr
 import { join } from "node:path";
 import { deserialize, serialize } from "node:v8";
 import { gunzipSync, gzipSync } from "node:zlib";
+import { orNull } from "../../kernel/or-null.ts";
 import { sumBy } from "../../kernel/sum.ts";
 import { writeWholeFile } from "../../node/files/write-file.ts";
-import { orNull } from "../or-null.ts";
 
 /** A smaller file counts as this, which bounds the number of files too. */
 const minEntryBytes = 32 * 1024;

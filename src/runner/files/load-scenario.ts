@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { SystemError } from "../../kernel/user-error.ts";
+import { SystemError, UserError } from "../../kernel/user-error.ts";
 import { readTextFile, sizeLimit } from "../../node/files/read-file.ts";
 import { defaultScenario, defaultScenarioFile } from "../../scenario/default-scenario.ts";
 import type { ScenarioSource } from "../../scenario/layers.ts";
@@ -57,5 +57,14 @@ function readScenario(file: string, read: (path: string) => string): string {
     const meant = isMissing && isName(file) ? nearestName(file, builtInNames()) : undefined;
     const hint = meant === undefined ? "" : `; did you mean the built-in scenario "${meant}"?`;
     throw new ScenarioError({ file, line: 0, column: 0 }, (error as Error).message + hint);
+  }
+}
+
+/** Runs `read`, and turns a `ScenarioError` into the `UserError` that a command reports. */
+export function withUserErrors<Result>(read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    throw error instanceof ScenarioError ? new UserError(...error.lines) : error;
   }
 }

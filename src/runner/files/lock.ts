@@ -1,10 +1,10 @@
 import { mkdirSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { dirname } from "node:path";
+import { orNull } from "../../kernel/or-null.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import { fileError } from "../../node/files/file-error.ts";
 import { readTextFile } from "../../node/files/read-file.ts";
-import { orNull } from "../or-null.ts";
 import { checkOwnFile } from "./own-files.ts";
 import { isAlive, temporaryName } from "./temporary-names.ts";
 import { writingTo } from "./writing-to.ts";

@@ -1,6 +1,6 @@
 import { basename, join } from "node:path";
+import { orNull } from "../../kernel/or-null.ts";
 import { readRegularFile } from "../../node/files/read-file.ts";
-import { orNull } from "../or-null.ts";
 
 /** Name of the file in which a report keeps what its interactive page shows. */
 export const recordingFile = "recording.bin";

@@ -1,8 +1,8 @@
 import { readdirSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { orNull } from "../../kernel/or-null.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import { fileError } from "../../node/files/file-error.ts";
-import { orNull } from "../or-null.ts";
 import { scenarioNamed } from "./named-scenario.ts";
 
 /**

@@ -2,7 +2,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { readdirSync, statSync } from "node:fs";
 import { hostname } from "node:os";
 import { basename, dirname, join } from "node:path";
-import { orNull } from "../or-null.ts";
+import { orNull } from "../../kernel/or-null.ts";
 
 /** `new`: being written. `old`: moved out of the way. `probe`: tests whether writing works. */
 export type Purpose = "new" | "old" | "probe";

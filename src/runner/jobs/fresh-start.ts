@@ -1,10 +1,10 @@
 import { rmSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import * as z from "zod";
+import { orNull } from "../../kernel/or-null.ts";
 import { readTextFile } from "../../node/files/read-file.ts";
 import { isOwnFile } from "../files/own-files.ts";
 import { writeOwnFile } from "../files/report-file.ts";
-import { orNull } from "../or-null.ts";
 import type { SweepRunner } from "./sweep-runner.ts";
 
 /** Where a command began to ignore earlier runs: the journal's length in bytes, and the time since the epoch in ms. */

@@ -4,11 +4,11 @@ import { dirname } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { crc32 } from "node:zlib";
 import { assertDefined } from "../../kernel/assert.ts";
+import { orNull } from "../../kernel/or-null.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import { fileError } from "../../node/files/file-error.ts";
 import { openRegularFile } from "../../node/files/read-file.ts";
 import { newerFormat } from "../../report/migrations/formats.ts";
-import { orNull } from "../or-null.ts";
 
 // A journal is a file with a line for each finished run, each with a checksum. Whatever ends the program, earlier lines
 // stay readable, and a torn last line is detected.

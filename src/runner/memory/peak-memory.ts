@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { orNull } from "../or-null.ts";
+import { orNull } from "../../kernel/or-null.ts";
 
 /** The largest resident set that this process has had, in bytes. */
 export function peakMemory(): number {

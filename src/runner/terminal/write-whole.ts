@@ -1,4 +1,5 @@
 import { writeSync } from "node:fs";
+import { orNull } from "../../kernel/or-null.ts";
 import { SystemError } from "../../kernel/user-error.ts";
 import { fileProblem } from "../../node/files/file-error.ts";
 
@@ -29,11 +30,8 @@ export function writeWhole(descriptor: number, text: string): void {
 
 /** A thread's `process.stderr` would need its event loop, and loses what it holds when the thread ends. */
 export function writeToStandardError(text: string): void {
-  try {
-    writeWhole(2, text);
-  } catch {
-    // There is nowhere left to report it.
-  }
+  // There is nowhere left to report a failure.
+  orNull(() => writeWhole(2, text));
 }
 
 /** Milliseconds between attempts when another process has made the pipe non-blocking and its reader is slow. */

@@ -5,6 +5,7 @@ import { readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
+import { orNull } from "../../kernel/or-null.ts";
 
 const key = "gossipsim.diskPrefix";
 
@@ -15,7 +16,7 @@ export function ownDiskFolders(): string {
   const prefix = `gossipsim-disks-${randomUUID().slice(-12)}-`;
   setEnvironmentData(key, prefix);
   process.once("exit", () =>
-    tolerantly(() => {
+    orNull(() => {
       for (const name of readdirSync(tmpdir())) if (name.startsWith(prefix)) removeDiskFolder(join(tmpdir(), name));
     }),
   );
@@ -27,14 +28,7 @@ export function newDiskFolder(): string {
   return resolve(tmpdir(), ownDiskFolders() + randomUUID().slice(-12));
 }
 
+/** Never throws: a leftover temporary file must not replace the result of a run. */
 export function removeDiskFolder(folder: string): void {
-  tolerantly(() => rmSync(folder, { recursive: true, force: true }));
-}
-
-function tolerantly(remove: () => void): void {
-  try {
-    remove();
-  } catch {
-    // A leftover temporary file must not replace the result of a run.
-  }
+  orNull(() => rmSync(folder, { recursive: true, force: true }));
 }

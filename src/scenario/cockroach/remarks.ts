@@ -60,26 +60,12 @@ function overlayRemarks({ cluster: { overlay, join, start, nodes } }: Scenario):
 /** Join lists with which the nodes can never form one cluster. */
 function separateParts({ cluster: { join, nodes, initialConnections } }: Scenario): string[] {
   if (join.kind !== "lists" || initialConnections !== undefined) return [];
-  // Each node is of the part of the lowest id that it is linked to, over others too.
-  const part = nodes.map((_, index) => index);
-  const rootOf = (index: number): number => {
-    let root = index;
-    for (let above = part[root]; above !== undefined && above !== root; above = part[root]) root = above;
-    return root;
-  };
-  for (const [index, known] of join.lists.entries()) {
-    for (const id of known) {
-      const [a, b] = [rootOf(index), rootOf(id - 1)];
-      part[Math.max(a, b)] = Math.min(a, b);
-    }
-  }
-  const members = new Map<number, number[]>();
-  for (const [index, { cluster }] of nodes.entries()) {
-    // Nodes of another cluster are to stay apart.
-    if (cluster !== nodes[0]?.cluster) continue;
-    members.getOrInsert(rootOf(index), []).push(index + 1);
-  }
-  return members.size < 2 ? [] : [`the join lists leave ${formatParts([...members.values()])}`];
+  const connections = join.lists.flatMap((known, index) => known.map((id) => [index + 1, id] as const));
+  // Nodes of another cluster are to stay apart.
+  const isOfFirst = (id: number) => nodes[id - 1]?.cluster === nodes[0]?.cluster;
+  const all = overlayParts({ connections }, nodes.length).map((ids) => ids.filter(isOfFirst));
+  const parts = all.filter(({ length }) => length > 0);
+  return parts.length < 2 ? [] : [`the join lists leave ${formatParts(parts)}`];
 }
 
 function formatParts(parts: readonly (readonly number[])[]): string {

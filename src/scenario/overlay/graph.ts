@@ -34,7 +34,7 @@ export function walkOverlay(count: number, edges: readonly Edge[]): OverlayWalk 
   return { parts, depths };
 }
 
-function walkOf({ connections }: FixedOverlay, count: number): OverlayWalk {
+function walkOf({ connections }: Pick<FixedOverlay, "connections">, count: number): OverlayWalk {
   return walkOverlay(
     count,
     connections.map(([from, to]) => [from - 1, to - 1]),
@@ -42,7 +42,7 @@ function walkOf({ connections }: FixedOverlay, count: number): OverlayWalk {
 }
 
 /** The ids in each connected component, ascending. */
-export function overlayParts(overlay: FixedOverlay, count: number): number[][] {
+export function overlayParts(overlay: Pick<FixedOverlay, "connections">, count: number): number[][] {
   return walkOf(overlay, count).parts.map((part) => part.map((index) => index + 1).sort((a, b) => a - b));
 }
 

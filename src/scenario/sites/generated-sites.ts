@@ -3,6 +3,7 @@ import { Random } from "../../kernel/random.ts";
 import { sumBy } from "../../kernel/sum.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { defaults } from "../defaults.ts";
+import { walkOverlay } from "../overlay/graph.ts";
 import type { Problems } from "../problems.ts";
 import {
   barabasiAlbert,
@@ -16,7 +17,7 @@ import {
   star,
   wattsStrogatz,
 } from "./graph-shapes.ts";
-import { latencyAlong, maxLinks, partsOf } from "./graph-sites.ts";
+import { latencyAlong, maxLinks } from "./graph-sites.ts";
 import type { DeclaredSites } from "./schema.ts";
 import type { Link, Sites } from "./settings.ts";
 
@@ -83,7 +84,7 @@ function bundlesOf(declared: DeclaredGenerated, random: Random, problems: Proble
 function connectedPairs(generate: Drawn, count: number, random: Random, problems: Problems): readonly Edge[] {
   for (let attempt = 1; attempt <= maxAttempts; attempt++) {
     const pairs = drawnPairs(generate, count, random.fork(`graph ${attempt}`));
-    if (pairs !== null && isConnected(count, pairs)) return pairs;
+    if (pairs !== null && walkOverlay(count, pairs).parts.length === 1) return pairs;
   }
   problems.add(
     [...path, "generate"],
@@ -93,15 +94,6 @@ function connectedPairs(generate: Drawn, count: number, random: Random, problems
 }
 
 const maxAttempts = 100;
-
-function isConnected(count: number, pairs: readonly Edge[]): boolean {
-  if (pairs.length < count - 1) return false;
-  const links = pairs.flatMap(([a, b]) => [
-    { from: a, to: b },
-    { from: b, to: a },
-  ]);
-  return partsOf(count, links).length === 1;
-}
 
 type Drawn = Exclude<DeclaredGenerated["generate"], string | { regions: unknown }>;
 

@@ -1,5 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { logBetween } from "../../kernel/distributions.ts";
+import { orNull } from "../../kernel/or-null.ts";
 import { parseDuration, parseFactor, parseFraction, parseRate, parseSize } from "../../kernel/units.ts";
 import type { Problems } from "../problems.ts";
 import { type FieldPath, plainValue, show, type Written, type WrittenMapping, writtenAt } from "../written.ts";
@@ -169,7 +170,7 @@ function quantityOf(node: Written): LevelQuantity | null {
   if (typeof value === "number") return Number.isFinite(value) ? { number: value, unit: "count" } : null;
   if (typeof value !== "string") return null;
   for (const [unit, parse] of parsers) {
-    const number = attempt(parse, value);
+    const number = orNull(() => parse(value));
     if (number !== null) return { number, unit };
   }
   return null;
@@ -185,15 +186,7 @@ const parsers: readonly (readonly [LevelUnit, (text: string) => number])[] = [
 
 function factorOf(node: Written): number | null {
   const value = scalarOf(node);
-  return typeof value === "string" ? attempt(parseFactor, value) : null;
-}
-
-function attempt(parse: (text: string) => number, text: string): number | null {
-  try {
-    return parse(text);
-  } catch {
-    return null;
-  }
+  return typeof value === "string" ? orNull(() => parseFactor(value)) : null;
 }
 
 /**

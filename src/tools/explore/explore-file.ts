@@ -1,14 +1,12 @@
 import { Remarks } from "../../cli/remarks.ts";
-import { UserError } from "../../kernel/user-error.ts";
 import { visibleText } from "../../report/safe-text.ts";
 import { hasModule } from "../../runner/code/permission.ts";
-import { readSource } from "../../runner/files/load-scenario.ts";
+import { readSource, withUserErrors } from "../../runner/files/load-scenario.ts";
 import { warnIfTooLarge } from "../../runner/memory/memory-shortfall.ts";
 import { exitCode } from "../../runner/terminal/exit-code.ts";
 import type { Io } from "../../runner/terminal/io.ts";
 import type { Simulator } from "../../runner/threads/simulator.ts";
 import { readLayers } from "../../scenario/layers.ts";
-import { ScenarioError } from "../../scenario/scenario-error.ts";
 import type { ExploreRequest } from "./request.ts";
 import { Explorer, type TryAll } from "./search/explorer.ts";
 import { type ExploredRun, isAsWritten, worstOf } from "./search/found.ts";
@@ -27,7 +25,9 @@ export async function exploreFile(
   simulator: Simulator,
   io: Io,
 ): Promise<number> {
-  const { source, space } = readFile(file, request, io);
+  const source = withUserErrors(() => readSource(file, request.overrides, io));
+  const options = { read: source.read, inventsFaults: request.inventsFaults };
+  const space = withUserErrors(() => new Space(readLayers(source), options));
   const { scenario } = space.asWritten;
   const { name } = scenario;
   const folder = `${request.out.replace(/(?<=.)[/\\]+$/, "")}/${name}-explore`;
@@ -61,15 +61,6 @@ export async function exploreFile(
     io.err(visibleText(`gossipsim: ${crashed.length} of the runs ended in an error; the first, with ${cause}\n`));
     return exitCode.violated;
   });
-}
-
-function readFile(file: string, { overrides, inventsFaults }: ExploreRequest, io: Io) {
-  try {
-    const source = readSource(file, overrides, io);
-    return { source, space: new Space(readLayers(source), { read: source.read, inventsFaults }) };
-  } catch (error) {
-    throw error instanceof ScenarioError ? new UserError(...error.lines) : error;
-  }
 }
 
 function described({ shrunk, scenario, failure }: Counterexample, seed: number, file: string): Smallest {

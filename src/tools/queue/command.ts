@@ -1,6 +1,7 @@
 import type { Command } from "../../cli/command.ts";
 import { readJobs } from "../../cli/option-values.ts";
-import { parseDuration, QuantityError } from "../../kernel/units.ts";
+import { orNull } from "../../kernel/or-null.ts";
+import { parseDuration } from "../../kernel/units.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import { withSimulator } from "../../runner/threads/with-simulator.ts";
 import { queueVariable, readQueueAddress } from "./queue-address.ts";
@@ -63,11 +64,7 @@ const longest = 24 * 24 * 3600 * 1000;
 
 /** Returns milliseconds. */
 function parseWait(option: string, text: string): number {
-  try {
-    const milliseconds = parseDuration(text) / 1e6;
-    if (milliseconds >= 1000 && milliseconds <= longest) return milliseconds;
-  } catch (error) {
-    if (!(error instanceof QuantityError)) throw error;
-  }
+  const milliseconds = orNull(() => parseDuration(text) / 1e6) ?? 0;
+  if (milliseconds >= 1000 && milliseconds <= longest) return milliseconds;
   throw new UserError(`${option}: expected a duration from 1s to 24d, found ${JSON.stringify(text)}`);
 }

@@ -1,5 +1,5 @@
 import type { Redis } from "ioredis";
-import { orNull } from "../../runner/or-null.ts";
+import { orNull } from "../../kernel/or-null.ts";
 import type { QueueConnection } from "./connect.ts";
 import { type Participant, participant } from "./messages.ts";
 import { keepQueue, prefix } from "./run-queue.ts";

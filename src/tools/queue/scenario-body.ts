@@ -1,9 +1,10 @@
 import { createHash } from "node:crypto";
 import { gunzipSync, gzipSync } from "node:zlib";
 import * as z from "zod";
+import { isDeeperThan } from "../../kernel/json.ts";
+import { orNull } from "../../kernel/or-null.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import { measuredExpectations } from "../../runner/jobs/run-expectations.ts";
-import { orNull } from "../../runner/or-null.ts";
 import { runSettings, shownInResults } from "../../scenario/run-settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 
@@ -47,11 +48,6 @@ export function readScenario({ hash, bytes }: ScenarioBody): Scenario {
 
 /** Far deeper than any scenario, and shallow enough for every function that recurses into one. */
 const maxDepth = 200;
-
-function isDeeperThan(value: unknown, depth: number): boolean {
-  if (typeof value !== "object" || value === null) return false;
-  return depth === 0 || Object.values(value).some((member) => isDeeperThan(member, depth - 1));
-}
 
 function unpacked(bytes: Buffer): string {
   try {

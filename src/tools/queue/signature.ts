@@ -1,7 +1,7 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
 import * as z from "zod";
+import { orNull } from "../../kernel/or-null.ts";
 import { UserError } from "../../kernel/user-error.ts";
-import { orNull } from "../../runner/or-null.ts";
 
 /** Environment variable with the secret that a sweep shares with its workers. */
 export const keyVariable = "GOSSIPSIM_QUEUE_KEY";

@@ -1,8 +1,8 @@
 import * as z from "zod";
+import { orNull } from "../../kernel/or-null.ts";
 import { SystemError, UserError } from "../../kernel/user-error.ts";
 import { readTextFile } from "../../node/files/read-file.ts";
 import { newerFormat } from "../../report/migrations/formats.ts";
-import { orNull } from "../../runner/or-null.ts";
 import type { EventMarks } from "./event-marks.ts";
 
 /** A run's marks as a file, which another machine compares with its own. */

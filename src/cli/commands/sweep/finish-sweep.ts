@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
+import { orNull } from "../../../kernel/or-null.ts";
 import { renderPage, renderSummary } from "../../../report/html/page.ts";
 import { visibleText } from "../../../report/safe-text.ts";
 import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { interruptedFolder, writeReportFolder } from "../../../runner/files/report-folder.ts";
 import { figuresFile, figuresJson } from "../../../runner/files/stored-figures.ts";
-import { orNull } from "../../../runner/or-null.ts";
 import { setOptions, shellCommand } from "../../../runner/terminal/command-lines.ts";
 import type { Io } from "../../../runner/terminal/io.ts";
 import type { Plan } from "../../../studies/sweep/plan/plan.ts";

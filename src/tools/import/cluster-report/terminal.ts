@@ -1,4 +1,4 @@
-import { mean, meanBy } from "../../../kernel/sum.ts";
+import { maxOrNull, mean, meanBy } from "../../../kernel/sum.ts";
 import type { Duration } from "../../../kernel/time.ts";
 import { formatBytes, formatDuration } from "../../../kernel/units.ts";
 import { countOf } from "../../../report/format.ts";
@@ -65,14 +65,10 @@ export function keyKinds(cluster: ObservedCluster): KeyKind[] {
       count: members.length,
       size: Math.round(meanBy(members, ({ size }) => size)),
       interval: intervals.length === 0 ? null : tidied(mean(intervals)),
-      ttl: maxOf(members.flatMap(({ ttl }) => ttl ?? [])),
-      maxHops: maxOf(members.map(({ hops }) => hops)) ?? 0,
+      ttl: maxOrNull(members.flatMap(({ ttl }) => ttl ?? [])),
+      maxHops: maxOrNull(members.map(({ hops }) => hops)) ?? 0,
     };
   });
-}
-
-function maxOf(values: readonly number[]): number | null {
-  return values.reduce<number | null>((most, value) => (most === null || value > most ? value : most), null);
 }
 
 function kindLines(cluster: ObservedCluster): string[] {

@@ -1,3 +1,4 @@
+import { orNull } from "../../../kernel/or-null.ts";
 import { nodeIdIn } from "../../../scenario/cluster/node-names.ts";
 import { headingWords } from "../../../scenario/table/headings.ts";
 import type { Absence, ObservedNode } from "./cluster.ts";
@@ -53,7 +54,8 @@ export function observeRow(row: ClusterRow, observer: ClusterObserver): boolean 
   if (absence !== null) observer.absent(id, absence);
   const expiration = /^\d{9,10}(?=[.,]|$)/.exec(cell("expiration"))?.[0];
   if (expiration !== undefined) observer.liveUntil(id, Number(expiration));
-  observeRoundTrips(id, activityIn(row), observer);
+  const activity = orNull(() => parseExactJson(row.get("activity") ?? "null"));
+  observeRoundTrips(id, activity, observer);
   return true;
 }
 
@@ -68,12 +70,4 @@ export function versionIn(text: string): ObservedNode["version"] {
     /^(\d{1,7})\.(\d{1,3})(?:\.(\d{1,3}))?(?:-(\d{1,4}))?/.exec(text) ?? [];
   if (major === undefined) return null;
   return { major: Number(major), minor: Number(minor), patch: Number(patch), unstable: Number(unstable) };
-}
-
-function activityIn(row: ClusterRow): unknown {
-  try {
-    return parseExactJson(row.get("activity") ?? "null");
-  } catch {
-    return null;
-  }
 }

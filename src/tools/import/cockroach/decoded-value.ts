@@ -1,4 +1,5 @@
 import { type MessageName, plainMessage } from "../../../gossip/wire/proto.ts";
+import { orNull } from "../../../kernel/or-null.ts";
 import { formatBytes, formatCount, formatDuration } from "../../../kernel/units.ts";
 import type { ObservedInfo } from "./cluster.ts";
 import { decodeLiveness, decodeReplicas, uuidOf } from "./stored-values.ts";
@@ -24,21 +25,13 @@ export function decodedValue({ key, value }: Pick<ObservedInfo, "key" | "value">
   if (value.length === 0) return "";
   if (key === "cluster-id" || key === "sentinel") return value.length === 16 ? uuidOf(value) : null;
   const message = messages.find(([prefix]) => key.startsWith(prefix))?.[1];
-  if (message === undefined) return printable(value);
-  try {
-    return plainMessage(message, value);
-  } catch {
-    return null;
-  }
+  return orNull(() => (message === undefined ? printable(value) : plainMessage(message, value)));
 }
 
+/** Throws for bytes that are not UTF-8. */
 function printable(value: Uint8Array): string | null {
-  try {
-    const text = new TextDecoder("utf-8", { fatal: true }).decode(value);
-    return /^[\P{C}\s]*$/u.test(text) ? text : null;
-  } catch {
-    return null;
-  }
+  const text = new TextDecoder("utf-8", { fatal: true }).decode(value);
+  return /^[\P{C}\s]*$/u.test(text) ? text : null;
 }
 
 /** The value of an info in one readable line. */

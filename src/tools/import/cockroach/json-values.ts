@@ -1,7 +1,9 @@
 /**
  * Readers of untrusted plain JSON. Fields can have their JSON name or that of the protobuf file: `nodeId`, `node_id`.
  */
+
 import { isRecord } from "../../../kernel/json.ts";
+import { orNull } from "../../../kernel/or-null.ts";
 
 function field(value: unknown, name: string): unknown {
   if (!isRecord(value)) return undefined;
@@ -52,11 +54,7 @@ export function bytesIn(value: unknown, name: string): Uint8Array | null {
   const found = field(value, name);
   if (found === undefined) return new Uint8Array();
   if (typeof found !== "string" || !/^[A-Za-z0-9+/_-]*={0,2}$/.test(found)) return null;
-  try {
-    return Uint8Array.fromBase64(found.replaceAll("-", "+").replaceAll("_", "/"));
-  } catch {
-    return null;
-  }
+  return orNull(() => Uint8Array.fromBase64(found.replaceAll("-", "+").replaceAll("_", "/")));
 }
 
 /**

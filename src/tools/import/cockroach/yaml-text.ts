@@ -1,10 +1,10 @@
+import { unicodeEscapes } from "../../../kernel/json.ts";
+
 /** Characters that end a line, steer a terminal or hide. */
 const invisible = /[\p{C}\u2028\u2029]/gu;
 
 function visible(text: string): string {
-  return text.replace(invisible, (character) =>
-    [...character.split("")].map((unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`).join(""),
-  );
+  return text.replace(invisible, unicodeEscapes);
 }
 
 /** A comment of one line, whatever the text holds. */

@@ -1,6 +1,7 @@
 import type { Arguments, Command } from "../../../cli/command.ts";
 import { readAddress } from "../../../cli/option-values.ts";
-import { parseDuration, QuantityError } from "../../../kernel/units.ts";
+import { orNull } from "../../../kernel/or-null.ts";
+import { parseDuration } from "../../../kernel/units.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { formatAddress } from "../../../node/grpc/address.ts";
 import type { TapRequest } from "./run-tap.ts";
@@ -47,12 +48,8 @@ function readRequest(given: Arguments): TapRequest {
 }
 
 function readDuration(text: string): number {
-  try {
-    const duration = parseDuration(text);
-    if (duration > 0 && duration <= maxDuration) return duration;
-  } catch (error) {
-    if (!(error instanceof QuantityError)) throw error;
-  }
+  const duration = orNull(() => parseDuration(text)) ?? 0;
+  if (duration > 0 && duration <= maxDuration) return duration;
   throw new UserError(`--for: expected a time such as 60s or 10min, up to 24 days, found ${JSON.stringify(text)}`);
 }
 
