@@ -1,5 +1,6 @@
-// Runs before each test file, so that a run with invariants also notices a record that is used after it was freed.
+// Runs before each test file, so that the core's tests and runs with invariants notice a record that is used after it was freed.
 
-import { recordChecks } from "../src/gossip/store/records/checked-arena.ts";
+import { recordChecks } from "../src/gossip/store/records/records.ts";
+import { CheckedArena } from "./gossip/checked-arena.ts";
 
-recordChecks.withInvariants = true;
+recordChecks.arena = CheckedArena;

@@ -2,7 +2,6 @@ import { describe, expect, test } from "vitest";
 import { type Stamp, stampEntryLength, unset } from "../../src/gossip/stamp.ts";
 import { HighWater } from "../../src/gossip/store/high-water.ts";
 import { PeerViews } from "../../src/gossip/store/peer-view.ts";
-import { CheckedArena } from "../../src/gossip/store/records/checked-arena.ts";
 import { emptyDelta } from "../../src/gossip/store/records/info-table.ts";
 import { IntList } from "../../src/gossip/store/records/int-list.ts";
 import type { MessageId } from "../../src/gossip/store/records/message-records.ts";
@@ -11,6 +10,7 @@ import { encodeStamps } from "../../src/gossip/wire/encoded-stamps.ts";
 import { FullStamps, StampList } from "../../src/gossip/wire/message-stamps.ts";
 import { makeResponse, type Response } from "../../src/gossip/wire/messages.ts";
 import fc, { cases, endless } from "../property.ts";
+import { CheckedArena } from "./checked-arena.ts";
 import { arbitraryStamp } from "./messages-support.ts";
 import { makeStore, v21 } from "./support.ts";
 

@@ -3,14 +3,19 @@ import type { GossipMessage, Request, Response } from "../../wire/messages.ts";
 import { KeyMatchers } from "../key-matcher.ts";
 import { KeyTable } from "../key-table.ts";
 import { Arena, type CreateArena } from "./arena.ts";
-import { CheckedArena } from "./checked-arena.ts";
 import { Infos } from "./infos.ts";
 import { type MessageId, MessageRecords } from "./message-records.ts";
 import { type MessageSender, MessageView } from "./message-view.ts";
 import { StampMaps } from "./stamp-maps.ts";
 
+/**
+ * Tests supply an arena that notices a record which is used after it was freed. That finds bugs in the simulator, not in
+ * a scenario, and slows a run by a quarter.
+ */
+export const recordChecks: { arena?: typeof Arena } = {};
+
 export interface RecordsOptions {
-  /** Using a record after it was freed throws. By default nothing is checked. */
+  /** Whether to apply `recordChecks`, if there are any. */
   readonly isChecked?: boolean;
   /** By default a table of its own, which forgets keys that no info has any more. */
   readonly keys?: KeyTable;
@@ -40,12 +45,13 @@ export class Records {
       onGrowth?.(total + bytes);
       total += bytes;
     };
-    const createArena: CreateArena = () => (isChecked ? new CheckedArena(reserve) : new Arena(reserve));
+    const checked = isChecked ? recordChecks.arena : undefined;
+    const createArena: CreateArena = () => new (checked ?? Arena)(reserve);
     this.keys = keys;
     this.infos = new Infos(createArena, keys);
     this.messages = new MessageRecords(createArena, this.infos);
     this.stampMaps = new StampMaps(createArena);
-    this.#isChecked = isChecked;
+    this.#isChecked = checked !== undefined;
     this.#view = new MessageView(this.messages, this.infos);
   }
 

@@ -1,4 +1,4 @@
-import { Arena, ArenaFullError, lineWords } from "./arena.ts";
+import { Arena, ArenaFullError, lineWords } from "../../src/gossip/store/records/arena.ts";
 
 /** A handle has the offset in its lower bits, and the generation in the four above them. */
 const offsetBits = 27;
@@ -9,14 +9,9 @@ const garbage = 0x5a5a5a5a;
 /** A block is reused only after so many others have been freed, so that its generation seldom comes round. */
 const quarantine = 64;
 
-/** These checks find bugs in the simulator, not in a scenario, and slow a run by a quarter. So only tests turn them on. */
-export const recordChecks = { withInvariants: false };
-
 /**
  * An arena in which each use of a handle throws unless its record is in use and has that field. The generation in a
  * handle tells a record from earlier ones at the same offset. It holds up to 512 MiB.
- *
- * Rules: A.1 (how its data are kept in memory).
  */
 export class CheckedArena<Id extends number> extends Arena<Id> {
   // By the first line of a block: its latest handle, and the words of its record, which are 0 once it is freed.
