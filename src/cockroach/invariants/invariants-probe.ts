@@ -1,3 +1,4 @@
+import type { Response } from "../../gossip/wire/messages.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import { isLibraryCluster, libraryNodesOf } from "../../scenario/cockroach/library-nodes.ts";
 import { recoveryOf } from "../../scenario/cockroach/recovery.ts";
@@ -6,10 +7,13 @@ import type { BrokenInvariant } from "../../simulation/traced.ts";
 import type { CockroachProbe } from "../probe.ts";
 import { agreement } from "./agreement.ts";
 import { convergence } from "./convergence.ts";
+import type { NodeRecord } from "./ledger.ts";
 import { Ledger } from "./ledger.ts";
 import { OverlayChecks } from "./overlay-checks.ts";
-import { Violation } from "./violation.ts";
-import { watch } from "./watch.ts";
+import { PeerChecks } from "./peer-checks.ts";
+import { checkStored, PrefixCheck } from "./store-checks.ts";
+import { StreamChecks } from "./stream-checks.ts";
+import { must, seconds, Violation } from "./violation.ts";
 
 /** Watches the invariants that a scenario expects (`expect.invariants`), until the first one that does not hold. */
 export function invariantsProbe(scenario: Scenario): {
@@ -55,4 +59,55 @@ function clockError({ faults, duration }: Scenario): Duration {
     // Skews add up, and so does each time that a fault comes again before it is over.
     return sum + fault.times * (Math.abs(fault.offset) + Math.ceil(Math.abs(fault.drift) * duration));
   }, 0);
+}
+
+/**
+ * Watches a run and throws a `Violation` at the first invariant of the protocol that does not hold. It replays each
+ * node's state from the trace and compares; everything that a node does in one step is checked at its next message, and
+ * at the end.
+ */
+export function watch(ledger: Ledger, overlay: OverlayChecks | null = null): CockroachProbe {
+  const streams = new StreamChecks(ledger);
+  const peers = new PeerChecks(overlay);
+  const prefix = new PrefixCheck(ledger);
+  let now = 0;
+
+  const running = (time: number, id: number): NodeRecord => {
+    must(time >= now, "time never goes back", () => `from ${seconds(now)} to ${seconds(time)}`);
+    now = time;
+    const node = ledger.nodes.get(id);
+    must(node !== undefined, "only live nodes act", () => `node ${id} at ${seconds(time)}`);
+    must(!node.isPaused, "paused nodes do nothing", () => `node ${id} at ${seconds(time)}`);
+    if (node.state.nodeId !== 0) node.memberSince ??= time;
+    return node;
+  };
+  const finished = (time: number, node: NodeRecord) => {
+    peers.check(time, node);
+    prefix.check(time, node);
+  };
+
+  return {
+    nodeUp: (time, id, state, load) => ledger.up(time, id, state, load),
+    nodeDown: (_, id) => ledger.down(id),
+    paused: (_, id) => ledger.paused(id),
+    resumed: (time, id) => ledger.resumed(time, id),
+    stored(time, id, info) {
+      const node = running(time, id);
+      checkStored(ledger, time, node, info);
+      ledger.stored(time, node, info);
+    },
+    messageSent: (time, id, message, _, end) => streams.sent(time, running(time, id), message, end),
+    messageReceived(time, id, message, _, end) {
+      const node = running(time, id);
+      finished(time, node);
+      streams.received(time, node, message, end);
+      if (message.kind.startsWith("response")) peers.responded(node, message as Response);
+    },
+    connection: (time, id, event) => peers.happened(time, running(time, id), event),
+    ended(time) {
+      for (const node of ledger.nodes.values()) if (!node.isPaused) finished(time, node);
+      streams.ended(time);
+      peers.ended(time, ledger.nodes, ledger.streams.values());
+    },
+  };
 }

@@ -1,6 +1,6 @@
+import { watch } from "../../../src/cockroach/invariants/invariants-probe.ts";
 import { Ledger, type Message } from "../../../src/cockroach/invariants/ledger.ts";
 import type { OverlayChecks } from "../../../src/cockroach/invariants/overlay-checks.ts";
-import { watch } from "../../../src/cockroach/invariants/watch.ts";
 import type { TracedGossip } from "../../../src/cockroach/probe.ts";
 import type { ConnectionEvent } from "../../../src/gossip/environment.ts";
 import type { Info, InfoFields } from "../../../src/gossip/info.ts";

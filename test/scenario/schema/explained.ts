@@ -2,7 +2,7 @@ import { type Release, releases } from "../../../src/gossip/releases/versions.ts
 import { exactDuration, exactSize } from "../../../src/kernel/units.ts";
 import type { Outline } from "../../../src/scenario/outline.ts";
 import { shippedProtocols } from "../../../src/scenario/protocol/registry.ts";
-import { presetOptions } from "../../../src/tools/import/cockroach/preset-options.ts";
+import { presetOptions } from "../../../src/tools/import/cockroach/software.ts";
 import { reasonFor } from "./reasons.ts";
 
 /** What a field means, what holds when it is not written, and why. */

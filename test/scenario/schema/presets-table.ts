@@ -10,7 +10,7 @@ import {
 } from "../../../src/gossip/releases/versions.ts";
 import { exactDuration } from "../../../src/kernel/units.ts";
 import { writtenOptions } from "../../../src/scenario/protocol/written-options.ts";
-import { presetOptions } from "../../../src/tools/import/cockroach/preset-options.ts";
+import { presetOptions } from "../../../src/tools/import/cockroach/software.ts";
 
 /** Options that follow from a release and that no scenario sets, so that the scenario reference does not explain them. */
 const rules: Readonly<Record<string, string>> = {

@@ -1,9 +1,9 @@
 import { type Release, releaseNames, releases } from "../../../gossip/releases/versions.ts";
 import { exactDuration } from "../../../kernel/units.ts";
+import { writtenOptions } from "../../../scenario/protocol/written-options.ts";
 import type { ObservedCluster, ObservedNode } from "./cluster.ts";
 import { formatNodes } from "./live-nodes.ts";
 import { lacksPatch, type Patched, patchedIn } from "./patches.ts";
-import { presetOptions } from "./preset-options.ts";
 import { newerThanKnown, releaseByTimers, releaseOf } from "./release.ts";
 import { comment, inline } from "./yaml-text.ts";
 
@@ -90,4 +90,9 @@ export function groupProtocol(build: Build, usual: Build): string | undefined {
   const preset = presetOptions(build.release);
   const reset = Object.keys(usual.protocol).map((name) => [name, String(preset.get(name))]);
   return inline({ preset: build.release, ...Object.fromEntries(reset), ...build.protocol });
+}
+
+/** The protocol options of a release as a scenario would write them. */
+export function presetOptions(release: Release): ReadonlyMap<string, unknown> {
+  return writtenOptions(releases[release], ["protocol"]);
 }
