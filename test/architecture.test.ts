@@ -1,9 +1,14 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { DirectedGraph } from "graphology";
+import { stronglyConnectedComponents } from "graphology-components";
 import { describe, expect, test } from "vitest";
 
 const src = fileURLToPath(new URL("../src/", import.meta.url));
+const textOf = (path: string) => readFileSync(join(src, path), "utf8");
+/** The path within `src` of what `file` imports as `source`. */
+const pathOf = (file: string, source: string) => new URL(source, `file:///${file}`).pathname.slice(1);
 
 /** The rooms of `src` in their order, each with the packages that it may use. A room imports only from earlier ones. */
 const packagesOf: Record<string, readonly string[]> = {
@@ -93,7 +98,7 @@ const impure = (file: string) =>
 const files = readdirSync(src, { recursive: true, encoding: "utf8" })
   .map((file) => file.replaceAll("\\", "/"))
   .filter((file) => file.endsWith(".ts"))
-  .map((file) => ({ file, text: readFileSync(join(src, file), "utf8") }))
+  .map((file) => ({ file, text: textOf(file) }))
   .map(({ file, text }) => ({ file, text, code: withoutTexts(text) }));
 
 /** The rooms and packages that a file imports against the rules. */
@@ -120,13 +125,11 @@ describe("rooms", () => {
   });
 
   test("stand in src/README.md in the same order", () => {
-    const page = readFileSync(join(src, "README.md"), "utf8");
-    expect([...page.matchAll(/^\| \[?`src\/(\w+)`/gm)].map(([, room]) => room)).toEqual(rooms);
+    expect([...textOf("README.md").matchAll(/^\| \[?`src\/(\w+)`/gm)].map(([, room]) => room)).toEqual(rooms);
   });
 
   test("have a README that names their entry point", () => {
-    const readme = (room: string) => readFileSync(join(src, room, "README.md"), "utf8");
-    expect(rooms.filter((room) => !/^Start at .*\.ts\)/m.test(readme(room)))).toEqual([]);
+    expect(rooms.filter((room) => !/^Start at .*\.ts\)/m.test(textOf(`${room}/README.md`)))).toEqual([]);
   });
 
   test("import only from earlier rooms", () => {
@@ -179,12 +182,11 @@ describe("tools", () => {
   const tools = foldersIn(join(src, "tools"));
   const toolOf = (file: string) => /^tools\/(\w+)\//.exec(file)?.[1];
   const toolsIn = ({ file, text }: { file: string; text: string }) =>
-    importsOf(text).flatMap(({ source }) => toolOf(new URL(source, `file:///${file}`).pathname.slice(1)) ?? []);
+    importsOf(text).flatMap(({ source }) => toolOf(pathOf(file, source)) ?? []);
 
   test("have a folder each, which test mirrors and src/README.md lists", () => {
     expect(foldersIn(join(src, "../test/tools"))).toEqual(tools);
-    const page = readFileSync(join(src, "README.md"), "utf8");
-    expect([...page.matchAll(/^\| \[`(\w+)`\]\(tools\//gm)].map(([, tool]) => tool)).toEqual(tools);
+    expect([...textOf("README.md").matchAll(/^\| \[`(\w+)`\]\(tools\//gm)].map(([, tool]) => tool)).toEqual(tools);
   });
 
   test("are named by at most eight other files, the entry points", () => {
@@ -209,7 +211,7 @@ describe("circular imports", () => {
         file,
         importsOf(text)
           .filter(({ source }) => source.startsWith("."))
-          .map(({ source }) => new URL(source, `file:///${file}`).pathname.slice(1)),
+          .map(({ source }) => pathOf(file, source)),
       ]),
     );
     expect(circlesOf(imports)).toEqual([]);
@@ -227,8 +229,7 @@ function loadedBy(entry: string): string[] {
   const loaded = new Set([entry]);
   for (const file of loaded) {
     const imported = importsOf(texts.get(file) ?? "").filter(({ typeOnly, isDynamic }) => !typeOnly && !isDynamic);
-    for (const { source } of imported)
-      loaded.add(source.startsWith(".") ? new URL(source, `file:///${file}`).pathname.slice(1) : source);
+    for (const { source } of imported) loaded.add(source.startsWith(".") ? pathOf(file, source) : source);
   }
   return [...loaded];
 }
@@ -240,13 +241,9 @@ test("gossipsim/gossip loads no simulator, chart or scenario code", () => {
 });
 
 test.each(["index.ts", "node/app/public.ts"])("every function that %s exports has an example", (entry) => {
-  const textOf = (path: string) => readFileSync(join(src, path), "utf8");
+  const declaration = /^(\/\*\*(?:(?!\*\/).)*\*\/\n)?export (?:async )?function (\w+)/gms;
   const comments = [...textOf(entry).matchAll(/^export \{([^}]*)\} from "(.*)"/gm)].flatMap(([, names, source]) =>
-    [
-      ...textOf(join(entry, "..", source!)).matchAll(
-        /^(\/\*\*(?:(?!\*\/).)*\*\/\n)?export (?:async )?function (\w+)/gms,
-      ),
-    ]
+    [...textOf(pathOf(entry, source!)).matchAll(declaration)]
       .map(([, comment = "", name]) => ({ name: name!, comment }))
       .filter(({ name }) => names!.split(/\W+/).includes(name)),
   );
@@ -298,30 +295,14 @@ function exportsOf(text: string): string[] {
   return [...text.matchAll(declaration)].map(([, name]) => name!);
 }
 
-/** Groups of files each of which leads to every other over imports (Tarjan's strongly connected components). */
+/** Groups of files each of which leads to every other over imports. */
 function circlesOf(imports: ReadonlyMap<string, readonly string[]>): string[] {
-  const order = new Map<string, number>();
-  const open: string[] = [];
-  const circles: string[] = [];
-  /** Returns the earliest open file that `file` leads to. */
-  const visit = (file: string): number => {
-    const own = order.size;
-    order.set(file, own);
-    open.push(file);
-    let earliest = own;
-    for (const next of imports.get(file) ?? []) {
-      const place = order.get(next);
-      if (place === undefined) earliest = Math.min(earliest, visit(next));
-      else if (open.includes(next)) earliest = Math.min(earliest, place);
-    }
-    if (earliest === own) {
-      const circle = open.splice(open.indexOf(file));
-      if (circle.length > 1) circles.push(circle.sort().join(" ⇄ "));
-    }
-    return earliest;
-  };
-  for (const file of imports.keys()) if (!order.has(file)) visit(file);
-  return circles.sort();
+  const graph = new DirectedGraph();
+  for (const [file, imported] of imports) for (const other of imported) graph.mergeEdge(file, other);
+  return stronglyConnectedComponents(graph)
+    .filter((circle) => circle.length > 1)
+    .map((circle) => circle.sort().join(" ⇄ "))
+    .sort();
 }
 
 const forbidden: readonly { what: string; pattern: RegExp; except?: readonly string[] }[] = [
@@ -367,7 +348,7 @@ function importsOf(text: string): { source: string; typeOnly: boolean; isDynamic
 function targetOf(file: string, source: string): string {
   if (source.startsWith("node:")) return "node:";
   if (!source.startsWith(".")) return source.startsWith("@") ? source.split("/", 2).join("/") : source.split("/")[0]!;
-  return roomOf(new URL(source, `file:///${file}`).pathname.slice(1));
+  return roomOf(pathOf(file, source));
 }
 
 function roomOf(file: string): string {

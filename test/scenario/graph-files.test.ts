@@ -6,6 +6,7 @@ import { settingsOf } from "../../src/report/run/record.ts";
 import { readWithSweep } from "../../src/scenario/sweep/study.ts";
 import { folderWith, gossipsim } from "../cli/support.ts";
 import { isRelease } from "../tier.ts";
+import { parse } from "./support.ts";
 
 const scenarioOf = (nodes: number, overlay: string) =>
   `name: s\nduration: 1 s\nnetwork: { sites: { latency: 1 ms } }\ncluster: { nodes: ${nodes}, overlay: ${overlay} }\n`;
@@ -41,15 +42,8 @@ describe("graph files", () => {
     ["Maelstrom's message", '{"body":{"type":"topology","topology":{"n3":["n4"],"n1":["n2","n3","n4"]}}}'],
     [
       "D3's indices",
-      JSON.stringify({
-        nodes: [..."abcd"].map((name) => ({ name })),
-        links: [
-          [0, 1],
-          [0, 2],
-          [0, 3],
-          [2, 3],
-        ].map(([source, target]) => ({ source, target })),
-      }),
+      `{"nodes":[{"name":"a"},{"name":"b"},{"name":"c"},{"name":"d"}],
+        "links":[{"source":0,"target":1},{"source":0,"target":2},{"source":0,"target":3},{"source":2,"target":3}]}`,
     ],
     ["a matrix below a title", "My overlay\n,A,B,C,D\na,0,1,1,1\nb,1,0,0,0\nc,1,0,0,1\nd,1,0,1,0\n"],
     [
@@ -80,11 +74,7 @@ describe("graph files", () => {
   test("the ends of an edge in GML are none of its attributes", () => {
     const text = "graph [ node [ id 0 ] node [ id 1 ] edge [ source 0 target 1 ] ]";
     const alone = (settings: string) => () =>
-      readWithSweep({
-        file: "s.yaml",
-        text: `version: 2\ncluster: { overlay: { file: g, ${settings} } }`,
-        read: () => text,
-      });
+      parse(`version: 2\ncluster: { overlay: { file: g, ${settings} } }`, { file: "s.yaml", files: { g: text } });
     expect(read(2, text).scenario.remarks).toEqual([]);
     expect(alone("")).toThrow("the edges have no latencies; write");
     expect(alone("column: target, unit: ms")).toThrow('no numbers called "target"');

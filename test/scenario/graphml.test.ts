@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { NetworkSettings } from "../../src/scenario/network/settings.ts";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
 import fc, { cases } from "../property.ts";
-import { parse, refusal } from "./support.ts";
+import { bothWays, parse, refusal } from "./support.ts";
 
 const path = "scenarios/n.graphml";
 const scenario = (fields: string) =>
@@ -23,6 +23,7 @@ const homeless = (id: number) => `<node id="${id}"><data key="label">n${id}</dat
 const edge = (source: number, target: number, speed = "", more = "") =>
   `<edge source="${source}" target="${target}"${more}>${speed === "" ? "" : `<data key="s">${speed}</data>`}</edge>`;
 const degree = 556_000;
+const unlimited = { latency: degree, rate: Number.POSITIVE_INFINITY };
 
 describe("interpretation of a graph", () => {
   test("latencies follow from distances along the shortest path", () => {
@@ -30,12 +31,7 @@ describe("interpretation of a graph", () => {
     expect(network(text)).toMatchObject({
       sites: ["n0", "n1", "n2"],
       latency: [100_000, degree, 2 * degree, degree, 100_000, degree, 2 * degree, degree, 100_000],
-      links: [
-        { from: 0, to: 1, latency: degree, rate: Number.POSITIVE_INFINITY },
-        { from: 1, to: 0, latency: degree, rate: Number.POSITIVE_INFINITY },
-        { from: 1, to: 2, latency: degree, rate: Number.POSITIVE_INFINITY },
-        { from: 2, to: 1, latency: degree, rate: Number.POSITIVE_INFINITY },
-      ],
+      links: [...bothWays(0, 1, unlimited), ...bothWays(1, 2, unlimited)],
     });
     expect(network(text, ", propagation: 100 km/ms").latency[1]).toBe(2 * degree);
     expect(network(text, ", propagation: 200000 km/s").latency[1]).toBe(degree);
@@ -72,18 +68,14 @@ describe("interpretation of a graph", () => {
 
   test("a single coordinate is ignored", () => {
     const half = '<node id="2"><data key="label">n2</data><data key="Latitude">50</data></node>';
-    expect(network(graphml(node(0), node(1), half, edge(0, 1), edge(1, 2))).remarks[1]).toMatch(
-      /^1 of 3 nodes without/,
-    );
+    const text = graphml(node(0), node(1), half, edge(0, 1), edge(1, 2));
+    expect(network(text).remarks[1]).toMatch(/^1 of 3 nodes without/);
   });
 
   test("parallel edges are one link with the sum of their rates", () => {
     const text = graphml(node(0), node(1), edge(0, 1, "10 Gbps"), edge(1, 0, "OC-3"), edge(0, 1), edge(0, 0));
     const { links, remarks } = network(text, ", rate: 1 Mbit/s");
-    expect(links).toEqual([
-      { from: 0, to: 1, latency: degree, rate: 10_155_520_000 },
-      { from: 1, to: 0, latency: degree, rate: 10_155_520_000 },
-    ]);
+    expect(links).toEqual(bothWays(0, 1, { latency: degree, rate: 10_155_520_000 }));
     expect(remarks).toEqual([
       "1 of 4 edges from a node to itself: left out",
       "2 of 4 edges beside another: one link, their speeds added up",
@@ -118,38 +110,25 @@ describe("interpretation of a graph", () => {
     );
     const { sites, links, remarks } = network(text, ", component: largest");
     expect(sites).toEqual(["n0", "n1"]);
-    expect(links?.map(({ from, to }) => [from, to])).toEqual([
-      [0, 1],
-      [1, 0],
-    ]);
+    expect(links).toEqual(bothWays(0, 1, unlimited));
     expect(remarks[1]).toBe('2 of 4 nodes left out ("n9", "n5"): no path leads there and back');
   });
 
   test("names are labels, made unique", () => {
-    const labels = [
-      "a",
-      "a",
-      " new\t\n york ",
-      "",
-      "None",
-      "all",
-      "Zürich &amp; Bern, &#x43A;",
-      "a-2",
-      "x".repeat(100),
+    const named = [
+      ["a", "a"],
+      ["a", "a-2"],
+      [" new\t\n york ", "new york"],
+      ["", "node-3"],
+      ["None", "node-4"],
+      ["all", "node-5"],
+      ["Zürich &amp; Bern, &#x43A;", "Zürich & Bern, к"],
+      ["a-2", "a-2-2"],
+      ["x".repeat(100), "x".repeat(60)],
     ];
-    const nodes = labels.map((label, id) => node(id, id, label));
-    const edges = labels.slice(1).map((_, id) => edge(id, id + 1));
-    expect(network(graphml(...nodes, ...edges)).sites).toEqual([
-      "a",
-      "a-2",
-      "new york",
-      "node-3",
-      "node-4",
-      "node-5",
-      "Zürich & Bern, к",
-      "a-2-2",
-      "x".repeat(60),
-    ]);
+    const nodes = named.map(([label], id) => node(id, id, label));
+    const edges = named.slice(1).map((_, id) => edge(id, id + 1));
+    expect(network(graphml(...nodes, ...edges)).sites).toEqual(named.map(([, name]) => name));
   });
 
   test("attributes are found in any case, by id, by default, in namespaces, with ports, and with Windows line ends", () => {
@@ -170,8 +149,9 @@ describe("interpretation of a graph", () => {
 });
 
 describe("attributes of edges and nodes", () => {
-  const shadow = (attribute: string, value: string, more = "") =>
-    `<graphml><key id="d0" for="edge" attr.name="${attribute}"/><key id="d1" for="edge" attr.name="packet_loss"/>${more}` +
+  const edgeWith = (data: string) => `<edge source="0" target="1">${data}</edge>`;
+  const shadow = (attribute: string, value: string) =>
+    `<graphml><key id="d0" for="edge" attr.name="${attribute}"/><key id="d1" for="edge" attr.name="packet_loss"/>` +
     `<graph edgedefault="undirected"><node id="berlin"/><node id="tokyo"/><node id="lima"/>\n` +
     `<edge source="berlin" target="tokyo"><data key="d0">${value}</data><data key="d1">0.05</data></edge>\n` +
     '<edge source="tokyo" target="lima"><data key="d0">80.0</data></edge></graph></graphml>';
@@ -181,26 +161,20 @@ describe("attributes of edges and nodes", () => {
     ["Latency", "125 ms", ""],
     ["delay", "0.125 s", ""],
     ["latency_ms", "125", ""],
-    ["RTT", "250", "80"],
+    ["RTT", "250", ""],
     ["weight", "125", ", weightUnit: ms"],
     ["distance", "25000", ", weightUnit: km"],
   ])("%s: %s", (attribute, value, fields) => {
-    const isHalved = attribute === "RTT";
-    const { sites, latency, limits } = network(shadow(attribute, value), isHalved ? "" : fields);
+    const { sites, latency, limits } = network(shadow(attribute, value), fields);
     expect(sites).toEqual(["berlin", "tokyo", "lima"]);
     expect(latency[1]).toBe(125_000_000);
-    if (fields === "") expect(latency[2]).toBe(205_000_000);
-    expect(limits).toEqual([
-      { from: 0, to: 1, rate: null, loss: 0.05 },
-      { from: 1, to: 0, rate: null, loss: 0.05 },
-    ]);
+    if (fields === "" && attribute !== "RTT") expect(latency[2]).toBe(205_000_000);
+    expect(limits).toEqual(bothWays(0, 1, { rate: null, loss: 0.05 }));
   });
 
   test("a latency takes precedence over coordinates", () => {
-    const text = graphml(node(0), node(1), node(2), edge(0, 1), edge(1, 2)).replace(
-      "</edge>",
-      '<data key="latency">3 ms</data></edge>',
-    );
+    const timed = edgeWith('<data key="latency">3 ms</data>');
+    const text = graphml(node(0), node(1), node(2), timed, edge(1, 2));
     expect(network(text).latency.slice(0, 3)).toEqual([100_000, 3_000_000, 3_000_000 + degree]);
   });
 
@@ -213,10 +187,7 @@ describe("attributes of edges and nodes", () => {
   });
 
   test("ignored attributes are reported, once for all nodes and all edges", () => {
-    const text = graphml(node(0), node(1), edge(0, 1)).replace(
-      "</edge>",
-      '<data key="jitter">2.5</data><data key="weight">7</data></edge>',
-    );
+    const text = graphml(node(0), node(1), edgeWith('<data key="jitter">2.5</data><data key="weight">7</data>'));
     expect(network(text.replaceAll("</node>", '<data key="bandwidthup">1024</data></node>')).remarks).toEqual([
       "1 of 1 edge without a speed: unlimited",
       "not read of nodes: bandwidthup",
@@ -254,10 +225,7 @@ graph [
     const { sites, latency, limits, links } = network(shadow, ", within: 0.2 ms");
     expect(sites).toEqual(["berlin", 'São "P"', "node-2"]);
     expect(latency.slice(0, 5).map((value) => value / 1e6)).toEqual([1, 125, 205, 125, 0.2]);
-    expect(limits.filter(({ loss }) => loss !== 0)).toEqual([
-      { from: 0, to: 1, rate: null, loss: 0.01 },
-      { from: 1, to: 0, rate: null, loss: 0.01 },
-    ]);
+    expect(limits.filter(({ loss }) => loss !== 0)).toEqual(bothWays(0, 1, { rate: null, loss: 0.01 }));
     expect(links?.map(({ rate }) => rate).slice(2)).toEqual([10e9, 10e9]);
   });
 
@@ -268,6 +236,34 @@ graph [
       { from: 0, to: 1, latency: degree, rate: 10e9 },
       { from: 1, to: 0, latency: degree, rate: Number.POSITIVE_INFINITY },
     ]);
+  });
+
+  test("edges with only weights: the message offers both solutions", () => {
+    const message = refused("graph [ node [ id 0 ] node [ id 1 ] edge [ source 0 target 1 weight 12 ] ]");
+    expect(message).toContain('"missing: 5 ms"');
+    expect(message).toContain('"weightUnit: ms"');
+  });
+
+  test("edges in one direction only", () => {
+    const message = refused("graph [ directed 1 node [ id 0 ] node [ id 1 ] edge [ source 0 target 1 latency 3 ] ]");
+    expect(message).toContain("its edges lead one way: are they meant to be undirected?");
+  });
+
+  test("all edges to nodes that do not exist", () => {
+    const message = refused("graph [ node [ id 0 ] edge [ source 0 target 7 ] edge [ source 8 target 0 ] ]");
+    expect(message.split("\n")).toHaveLength(2);
+  });
+
+  test("losses between the hosts of one site", () => {
+    const text = 'graph [ node [ id 0 label "a" ] edge [ source 0 target 0 latency "1 ms" packet_loss 0.2 ] ]';
+    expect(network(text).limits).toEqual([{ from: 0, to: 0, rate: null, loss: 0.2 }]);
+  });
+
+  test("coordinates need not be degrees where every edge has a length", () => {
+    const nodes = "node [ id 0 lon 100 lat 200 ] node [ id 1 lon 500 lat 200 ]";
+    const text = `graph [ ${nodes} edge [ source 0 target 1 dist 400 ] ]`;
+    expect(network(text, ", weightUnit: km").latency[1]).toBe(2_000_000);
+    expect(refused(text)).toContain("expected degrees");
   });
 
   test.each([
@@ -292,22 +288,6 @@ describe("mistakes", () => {
     [
       "Topology: ( 20 Nodes, 37 Edges )\nModel (1 - RTWaxman)\n",
       "1:1: this is a BRITE topology, expected GraphML or GML; write it as GraphML or GML",
-    ],
-    [
-      'strict graph "" {\na -- b;\n}\n',
-      '1:1: this is a Graphviz (DOT) file, expected GraphML or GML; networkx converts it: nx.write_graphml(nx.nx_pydot.read_dot(file), "network.graphml")',
-    ],
-    [
-      "*Vertices 2\n1 a\n",
-      '1:1: this is a Pajek file, expected GraphML or GML; networkx converts it: nx.write_graphml(nx.read_pajek(file), "network.graphml")',
-    ],
-    [
-      '{"nodes": [], "links": []}',
-      '1:1: this is JSON, expected GraphML or GML; networkx converts it: nx.write_graphml(nx.node_link_graph(json.load(open(file))), "network.graphml")',
-    ],
-    [
-      "a b 10\nb c 20\n",
-      '1:1: this is a list of edges, expected GraphML or GML; networkx converts it: nx.write_graphml(nx.read_edgelist(file), "network.graphml")',
     ],
     [
       "<graphml>\n<graph>\n</graphml>",
@@ -349,6 +329,17 @@ describe("mistakes", () => {
     ],
   ])("%#", (text, message) => {
     expect(refused(text)).toBe(`${path}:${message}`);
+  });
+
+  test.each([
+    ['strict graph "" {\na -- b;\n}\n', "a Graphviz (DOT) file", "nx.nx_pydot.read_dot(file)"],
+    ["*Vertices 2\n1 a\n", "a Pajek file", "nx.read_pajek(file)"],
+    ['{"nodes": [], "links": []}', "JSON", "nx.node_link_graph(json.load(open(file)))"],
+    ["a b 10\nb c 20\n", "a list of edges", "nx.read_edgelist(file)"],
+  ])("%j is %s, which networkx converts", (text, format, reader) => {
+    expect(refused(text)).toBe(
+      `${path}:1:1: this is ${format}, expected GraphML or GML; networkx converts it: nx.write_graphml(${reader}, "network.graphml")`,
+    );
   });
 
   test("malicious files", () => {
@@ -444,47 +435,35 @@ const fields = fc.constantFrom(
   ", within: 0, missing: 1 ns",
 );
 
+const numbers = ["NaN", "-0", "0", "91", "-181", "1e400", "Infinity"];
+const markup = ["<", "&", "&amp;", "]]>", '"', "-", "--"];
+const speeds = ["<2.5", "OC-3", "10 Gbps", "0 Gbps", "-5 Mbps", "1e999"];
+const names = ["__proto__", "all", "even", "\u0000", "\u00e9", "\u{1F40C}"];
+
 /** Values that have been seen in files of this kind, and some that hopefully have not. */
 const value = fc.oneof(
-  fc.constantFrom(
-    "",
-    "None",
-    "NaN",
-    "-0",
-    "0",
-    "91",
-    "-181",
-    "1e400",
-    "Infinity",
-    "<",
-    "&",
-    "&amp;",
-    "]]>",
-    '"',
-    "-",
-    "--",
-  ),
-  fc.constantFrom(
-    "<2.5",
-    "OC-3",
-    "10 Gbps",
-    "0 Gbps",
-    "-5 Mbps",
-    "1e999",
-    "__proto__",
-    "all",
-    "even",
-    "\u0000",
-    "\u00e9",
-    "\u{1F40C}",
-  ),
+  fc.constantFrom("", "None", ...numbers, ...markup),
+  fc.constantFrom(...speeds, ...names),
   fc.double({ noNaN: false }).map(String),
   fc.string({ unit: "binary", maxLength: 20 }),
 );
 
+type Mutation = (lines: readonly string[]) => string[];
+
+function onLine(index: number, change: (line: string) => string): Mutation {
+  return (lines) => lines.with(index % lines.length, change(lines[index] ?? ""));
+}
+
+/** Replaces all values of one kind: every latitude, every label, every end of an edge. */
+function everywhere(kind: RegExp, text: string): Mutation {
+  const replaced = (all: string, start: string) => `${start}${text}${all.endsWith("<") ? "<" : ""}`;
+  return (lines) => lines.map((line) => line.replace(kind, replaced));
+}
+
 /** A line dropped, doubled, moved, cut, or with another value in an element or an attribute. */
-function mutation(count: number): fc.Arbitrary<(lines: readonly string[]) => string[]> {
+function mutation(count: number): fc.Arbitrary<Mutation> {
   const at = fc.nat(count - 1);
+  const kinds = fc.constantFrom(/(key="d\d">)[^<]*</g, /(key="d2">)[^<]*</g, /(key="d0">)[^<]*</g, /(source=")[^"]*/g);
   return fc.oneof(
     at.map((index) => (lines: readonly string[]) => lines.filter((_, line) => line !== index)),
     at.map((index) => (lines: readonly string[]) => lines.toSpliced(index, 0, lines[index] ?? "")),
@@ -493,40 +472,10 @@ function mutation(count: number): fc.Arbitrary<(lines: readonly string[]) => str
       [swapped[from], swapped[to]] = [lines[to] ?? "", lines[from] ?? ""];
       return swapped;
     }),
-    fc.tuple(at, fc.nat(60)).map(
-      ([index, length]) =>
-        (lines: readonly string[]) =>
-          lines.with(index % lines.length, (lines[index] ?? "").slice(0, length)),
-    ),
-    fc.tuple(at, value).map(
-      ([index, text]) =>
-        (lines: readonly string[]) =>
-          lines.with(
-            index % lines.length,
-            (lines[index] ?? "").replace(/>[^<]*</, () => `>${text}<`),
-          ),
-    ),
-    fc.tuple(at, value).map(
-      ([index, text]) =>
-        (lines: readonly string[]) =>
-          lines.with(
-            index % lines.length,
-            (lines[index] ?? "").replace(/"[^"]*"/, () => `"${text}"`),
-          ),
-    ),
-    // All of one kind: every latitude, every label, every end of an edge.
-    fc
-      .tuple(
-        fc.constantFrom(/(key="d\d">)[^<]*</g, /(key="d2">)[^<]*</g, /(key="d0">)[^<]*</g, /(source=")[^"]*/g),
-        value,
-      )
-      .map(
-        ([pattern, text]) =>
-          (lines: readonly string[]) =>
-            lines.map((line) =>
-              line.replace(pattern, (all, start: string) => `${start}${text}${all.endsWith("<") ? "<" : ""}`),
-            ),
-      ),
+    fc.tuple(at, fc.nat(60)).map(([index, length]) => onLine(index, (line) => line.slice(0, length))),
+    fc.tuple(at, value).map(([index, text]) => onLine(index, (line) => line.replace(/>[^<]*</, () => `>${text}<`))),
+    fc.tuple(at, value).map(([index, text]) => onLine(index, (line) => line.replace(/"[^"]*"/, () => `"${text}"`))),
+    fc.tuple(kinds, value).map(([kind, text]) => everywhere(kind, text)),
   );
 }
 
@@ -552,10 +501,3 @@ function expectSense(text: string, options: string): void {
   expect(latency.filter((_, pair) => pair % (sites.length + 1) > 0).every(isSane)).toBe(true);
   expect(links?.every((link) => isSane(link.latency) && link.rate >= 1 && link.from !== link.to)).toBe(true);
 }
-
-test("coordinates need not be degrees where every edge has a length", () => {
-  const nodes = "node [ id 0 lon 100 lat 200 ] node [ id 1 lon 500 lat 200 ]";
-  const text = `graph [ ${nodes} edge [ source 0 target 1 dist 400 ] ]`;
-  expect(network(text, ", weightUnit: km").latency[1]).toBe(2_000_000);
-  expect(refused(text)).toContain("expected degrees");
-});

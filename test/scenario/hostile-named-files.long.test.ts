@@ -4,39 +4,15 @@ import { releaseTimeLimit } from "../machine.ts";
 import fc, { cases } from "../property.ts";
 import { parse } from "./support.ts";
 
+const oddNumbers = ["-1", "-", "1e309", "1e-320", "NaN", "Infinity", "0x10", "1,5"];
+const markup = ['"', '"a', '"a"b', "&amp;", "&#x1b;", "&unknown;", "<", "]]>"];
+const controls = ["\u001b[2J", "\u202egnp", "\u0000", "\ufeff", "\r"];
+
 /** Texts that stand where a name, a number or a quantity does. */
 const cell = fc.oneof(
   { weight: 6, arbitrary: fc.constantFrom("1", "2", "0", "a", "b", "c", "1 s", "64 B", "0.5", "12 ms", "eu", "n1") },
-  fc.constantFrom(
-    "",
-    "-1",
-    "-",
-    "1e309",
-    "1e-320",
-    "NaN",
-    "Infinity",
-    "0x10",
-    "1,5",
-    "__proto__",
-    "constructor",
-    "null",
-    "*",
-  ),
-  fc.constantFrom(
-    '"',
-    '"a',
-    '"a"b',
-    "&amp;",
-    "&#x1b;",
-    "&unknown;",
-    "<",
-    "]]>",
-    "\u001b[2J",
-    "\u202egnp",
-    "\u0000",
-    "\ufeff",
-    "\r",
-  ),
+  fc.constantFrom("", ...oddNumbers, "__proto__", "constructor", "null", "*"),
+  fc.constantFrom(...markup, ...controls),
   fc.constantFrom("9".repeat(400), "x".repeat(20_000), "1 ".repeat(5000), "=1+1", "../../x", "🦊".repeat(300)),
   fc.string({ maxLength: 12 }),
 );
@@ -59,17 +35,8 @@ const table = (header: string, ...columns: readonly (readonly string[])[]) => {
 };
 
 const id = fc.oneof({ weight: 8, arbitrary: fc.constantFrom("0", "1", "2", "3") }, cell);
-const attribute = fc.constantFrom(
-  "label",
-  "Latitude",
-  "Longitude",
-  "LinkLabel",
-  "latency",
-  "loss",
-  "bandwidth",
-  "id",
-  "source",
-);
+const ofEdges = ["LinkLabel", "latency", "loss", "bandwidth"];
+const attribute = fc.constantFrom("label", "Latitude", "Longitude", ...ofEdges, "id", "source");
 
 const xmlData = fc.tuple(attribute, cell).map(([key, value]) => `<data key="${key}">${value}</data>`);
 const graphml = fc

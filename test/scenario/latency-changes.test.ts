@@ -8,36 +8,30 @@ cluster: { nodes: 3 }
 network: { sites: { names: [west, east, north], latency: 10 ms, within: 1 ms }, latencyChanges: l.csv${more} }
 `;
 
+const given = (text: string) => ({ files: { "scenarios/l.csv": text } });
+const [west, east, north] = [0, 1, 2];
+const change = (at: number, from: number, to: number, latency: number) => ({ at, from, to, latency });
+
 describe("the file of latency changes", () => {
   test.each([
-    ["time,from,to,latency\n1,west,east,20", [{ at: 1e9, from: 0, to: 1, latency: 20e6 }]],
-    ["time_ms;from;to;delay_us\n500;west;east;900", [{ at: 5e8, from: 0, to: 1, latency: 900_000 }]],
-    ["to\tfrom\ttime\tlatency\neast\twest\t1 min\t3 ms", []],
+    ["time,from,to,latency\n1,west,east,20", [change(1e9, west, east, 20e6)]],
+    ["time_ms;from;to;delay_us\n500;west;east;900", [change(5e8, west, east, 900_000)]],
     [
       "time,from,to,latency\n2,west,east,20\n1,east,north,5",
-      [
-        { at: 1e9, from: 1, to: 2, latency: 5e6 },
-        { at: 2e9, from: 0, to: 1, latency: 20e6 },
-      ],
+      [change(1e9, east, north, 5e6), change(2e9, west, east, 20e6)],
     ],
     [
       "time,from,to,latency\n1704067200,west,east,20\n1704067205.5,west,east,30",
-      [
-        { at: 0, from: 0, to: 1, latency: 20e6 },
-        { at: 5.5e9, from: 0, to: 1, latency: 30e6 },
-      ],
+      [change(0, west, east, 20e6), change(5.5e9, west, east, 30e6)],
     ],
-    [
-      "time,from,to,rtt\n1,west,east,20",
-      [
-        { at: 1e9, from: 0, to: 1, latency: 10e6 },
-        { at: 1e9, from: 1, to: 0, latency: 10e6 },
-      ],
-    ],
+    ["time,from,to,rtt\n1,west,east,20", [change(1e9, west, east, 10e6), change(1e9, east, west, 10e6)]],
   ])("%j", (text, expected) => {
-    const given = { files: { "scenarios/l.csv": text } };
-    if (expected.length === 0) expect(refusal(scenario(), given)).toContain("all rows are past the end of the run");
-    else expect(parse(scenario(), given).network.latencyChanges).toEqual(expected);
+    expect(parse(scenario(), given(text)).network.latencyChanges).toEqual(expected);
+  });
+
+  test("needs a row within the run", () => {
+    const text = "to\tfrom\ttime\tlatency\neast\twest\t1 min\t3 ms";
+    expect(refusal(scenario(), given(text))).toContain("all rows are past the end of the run");
   });
 
   test.each([
@@ -54,13 +48,11 @@ describe("the file of latency changes", () => {
       ].join("\n"),
     ],
   ])("%j is refused", (text, message) => {
-    expect(refusal(scenario(), { files: { "scenarios/l.csv": text } })).toBe(message);
+    expect(refusal(scenario(), given(text))).toBe(message);
   });
 
   test("paths that change need a graph", () => {
-    const files = { "scenarios/l.csv": "time,from,to,latency\n1,west,east,20" };
-    expect(refusal(scenario(", reroute: 5 s"), { files })).toContain(
-      "network.reroute: goes with sites that are a graph",
-    );
+    const message = refusal(scenario(", reroute: 5 s"), given("time,from,to,latency\n1,west,east,20"));
+    expect(message).toContain("network.reroute: goes with sites that are a graph");
   });
 });

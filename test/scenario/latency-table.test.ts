@@ -9,11 +9,7 @@ const byDefault = { within: 100_000 } as const;
 function read(text: string, options: Partial<LatencyTableOptions> = {}) {
   const { names, latency, remarks } = parseLatencyTable("m.csv", text, { ...byDefault, ...options });
   const rows = names.map((_, from) => latency.slice(from * names.length, (from + 1) * names.length));
-  return {
-    names,
-    milliseconds: rows.map((row) => row.map((value) => value / 1e6)),
-    remarks,
-  };
+  return { names, milliseconds: rows.map((row) => row.map((value) => value / 1e6)), remarks };
 }
 
 const refused = (text: string, options: Partial<LatencyTableOptions> = {}) => errorOf(() => read(text, options)).lines;
@@ -24,6 +20,12 @@ const three = [
   [34.25, 1.55, 61],
   [95.2, 60.85, 1.1],
 ];
+
+/** The three sites under these names, read without a remark. */
+const threeCalled = (...names: string[]) => ({ names, milliseconds: three, remarks: [] });
+
+const noWithin = (count) => `${count} of 3 sites have no latency between their own nodes; assuming 100 µs one way`;
+const oneWayOnly = (count) => `${count} of 3 pairs with a latency one way only: the same for the other`;
 
 const values = "5.6,68.2,190.1\n68.5,3.1,122.0\n190.4,121.7,2.2\n";
 const [first, second, third] = values.split("\n") as [string, string, string];
@@ -69,16 +71,12 @@ describe("common forms of one matrix", () => {
     ["with names above alone", `us,eu,ap\n${values}`],
     ["with names at the side alone", `us,${first}\neu,${second}\nap,${third}\n`],
   ])("%s", (_, text) => {
-    expect(read(text)).toEqual({ names: ["us", "eu", "ap"], milliseconds: three, remarks: [] });
+    expect(read(text)).toEqual(threeCalled("us", "eu", "ap"));
   });
 
   test("without names, or with those of the scenario", () => {
-    expect(read(values)).toEqual({ names: ["site-1", "site-2", "site-3"], milliseconds: three, remarks: [] });
-    expect(read(values, { names: ["x", "y", "z"] })).toEqual({
-      names: ["x", "y", "z"],
-      milliseconds: three,
-      remarks: [],
-    });
+    expect(read(values)).toEqual(threeCalled("site-1", "site-2", "site-3"));
+    expect(read(values, { names: ["x", "y", "z"] })).toEqual(threeCalled("x", "y", "z"));
     expect(read(values.replaceAll(",", " ")).milliseconds).toEqual(three);
   });
 
@@ -90,7 +88,7 @@ describe("common forms of one matrix", () => {
     `  ${numbered.replaceAll(",", "  ")}`,
     `March 2026\n;${numbered.replaceAll(",", ";").replaceAll(".", ",")}`,
   ])("with numbers as site names: %j", (text) => {
-    expect(read(text)).toEqual({ names: ["site-1", "site-2", "site-3"], milliseconds: three, remarks: [] });
+    expect(read(text)).toEqual(threeCalled("site-1", "site-2", "site-3"));
   });
 
   test.each(["All", "Total", "mean"])("with a row and a column called %s, as in a pivot table", (name) => {
@@ -113,7 +111,6 @@ describe("common forms of one matrix", () => {
 });
 
 describe("missing values in a matrix", () => {
-  const within = "3 of 3 sites have no latency between their own nodes; assuming 100 µs one way";
   const symmetrical = [
     [0.1, 17, 61.5],
     [17, 0.1, 46.5],
@@ -121,27 +118,12 @@ describe("missing values in a matrix", () => {
   ];
 
   test.each([
-    ["an empty diagonal", ",a,b,c\na,,34,123\nb,34,,93\nc,123,93,\n", [within]],
-    ["a diagonal of dashes", ",a,b,c\na,-,34,123\nb,34,-,93\nc,123,93,–\n", [within]],
-    ["a diagonal of zeros", ",a,b,c\na,0,34,123\nb,34,0,93\nc,123,93,0.0\n", [within]],
-    [
-      "the lower triangle",
-      ",a,b,c\na,0.2,34,123\nb,,0.2,93\nc,,,0.2\n",
-      ["3 of 3 pairs with a latency one way only: the same for the other"],
-    ],
-    [
-      "the upper triangle",
-      ",a,b,c\na,0.2\nb,34,0.2\nc,123,93,0.2\n",
-      ["3 of 3 pairs with a latency one way only: the same for the other"],
-    ],
-    [
-      "a row",
-      ",a,b,c\na,0.2,34,123\nb,34,0.2,93\n",
-      [
-        "1 of 3 sites have no latency between their own nodes; assuming 100 µs one way",
-        "2 of 3 pairs with a latency one way only: the same for the other",
-      ],
-    ],
+    ["an empty diagonal", ",a,b,c\na,,34,123\nb,34,,93\nc,123,93,\n", [noWithin(3)]],
+    ["a diagonal of dashes", ",a,b,c\na,-,34,123\nb,34,-,93\nc,123,93,–\n", [noWithin(3)]],
+    ["a diagonal of zeros", ",a,b,c\na,0,34,123\nb,34,0,93\nc,123,93,0.0\n", [noWithin(3)]],
+    ["the lower triangle", ",a,b,c\na,0.2,34,123\nb,,0.2,93\nc,,,0.2\n", [oneWayOnly(3)]],
+    ["the upper triangle", ",a,b,c\na,0.2\nb,34,0.2\nc,123,93,0.2\n", [oneWayOnly(3)]],
+    ["a row", ",a,b,c\na,0.2,34,123\nb,34,0.2,93\n", [noWithin(1), oneWayOnly(2)]],
   ])("%s", (_, text, remarks) => {
     expect(read(text)).toEqual({ names: ["a", "b", "c"], milliseconds: symmetrical, remarks });
   });
@@ -177,8 +159,8 @@ describe("a list of pairs", () => {
         [95.05, 129.15, 0.1],
       ],
       remarks: [
-        "3 of 3 sites have no latency between their own nodes; assuming 100 µs one way",
-        "1 of 3 pairs with a latency one way only: the same for the other",
+        noWithin(3),
+        oneWayOnly(1),
         "1 of 3 pairs without a latency: that of the shortest path over other sites",
       ],
     });

@@ -173,16 +173,11 @@ describe("many faults", { tags: "slow" }, () => {
   });
 });
 
-test("in a log with a column called down, true begins an outage", () => {
-  expect(replayed("time_s,node,is_down\n1,2,false\n5,2,true\n8,2,false").faults).toEqual(
-    written({ at: "5 s", crash: 2, restart: "3 s" }),
-  );
-});
-
-test("in a log of transitions, the new state counts", () => {
-  expect(replayed("time_s,node,previous,current\n5,2,up,down\n8,2,down,up").faults).toEqual(
-    written({ at: "5 s", crash: 2, restart: "3 s" }),
-  );
+test.each([
+  ["with a column called down, true begins an outage", "time_s,node,is_down\n1,2,false\n5,2,true\n8,2,false"],
+  ["of transitions, the new state counts", "time_s,node,previous,current\n5,2,up,down\n8,2,down,up"],
+])("in a log %s", (_, text) => {
+  expect(replayed(text).faults).toEqual(written({ at: "5 s", crash: 2, restart: "3 s" }));
 });
 
 describe("a log of hosts", () => {
@@ -190,27 +185,12 @@ describe("a log of hosts", () => {
     `host,start_s,duration_s\n${hosts.map((host, index) => `${host},${10 * index + 10},1`).join("\n")}`;
 
   test.each([
-    [
-      ["db-c.example.com", "db-a.example.com", "DB-C.example.com", "db-b.example.com"],
-      [3, 1, 3, 2],
-    ],
-    [
-      ["web10", "web9"],
-      [2, 1],
-    ],
-    [
-      ["node-4", "node-2"],
-      [4, 2],
-    ],
-    [
-      ["node0", "node2"],
-      [1, 3],
-    ],
-    [
-      ["db2.us.example.com", "db1.us.example.com", "db1.eu.example.com"],
-      [4, 3, 1],
-    ],
-  ])("gives %j to nodes", (hosts, nodes) => {
+    { hosts: ["db-c.example.com", "db-a.example.com", "DB-C.example.com", "db-b.example.com"], nodes: [3, 1, 3, 2] },
+    { hosts: ["web10", "web9"], nodes: [2, 1] },
+    { hosts: ["node-4", "node-2"], nodes: [4, 2] },
+    { hosts: ["node0", "node2"], nodes: [1, 3] },
+    { hosts: ["db2.us.example.com", "db1.us.example.com", "db1.eu.example.com"], nodes: [4, 3, 1] },
+  ])("gives $hosts to nodes", ({ hosts, nodes }) => {
     const { faults, remarks } = replayed(logOf(...hosts));
     expect(faults.flatMap((fault) => fault.nodes)).toEqual(nodes);
     expect(remarks.join()).toContain(`"${hosts[0]}" is ${nodes[0]}`);

@@ -403,44 +403,14 @@ describe("any text gives a scenario or a ScenarioError, with one line for each m
       expect(error.message).not.toContain("Invalid input");
     }
   };
+  const spaces = ["\n", " ", "  ", "\t"];
+  const indicators = [":", ": ", "- ", "[", "]", "{", "}", ",", "&a ", "*a", "!!set ", "!x ", "? "];
+  const scalars = ["null", "~", "0", "-1", "1e999", ".nan", "true"];
+  const openers = ['"', "'", "|", ">", "#", "%"];
   const piece = fc.oneof(
     fc.string({ maxLength: 5, unit: "binary" }),
-    fc.constantFrom(
-      "\n",
-      " ",
-      "  ",
-      "\t",
-      ":",
-      ": ",
-      "- ",
-      "[",
-      "]",
-      "{",
-      "}",
-      ",",
-      "&a ",
-      "*a",
-      "!!set ",
-      "!x ",
-      "? ",
-    ),
-    fc.constantFrom(
-      "null",
-      "~",
-      "0",
-      "-1",
-      "1e999",
-      ".nan",
-      "true",
-      '"',
-      "'",
-      "|",
-      ">",
-      "#",
-      "%",
-      "<<: ",
-      "__proto__: 1",
-    ),
+    fc.constantFrom(...spaces, ...indicators),
+    fc.constantFrom(...scalars, ...openers, "<<: ", "__proto__: 1"),
     fc.constantFrom("---\n", "...\n", "extends: x.yaml", "rtt: data/ab.csv", "60 s", "10 %", "all", "even", "{node}"),
   );
   const lines = full.split("\n");
@@ -463,22 +433,8 @@ describe("any text gives a scenario or a ScenarioError, with one line for each m
   });
 
   test("values of the wrong type in every place", { tags: "slow" }, async () => {
-    const value = fc.constantFrom(
-      "[]",
-      "{}",
-      "null",
-      "0",
-      "-1",
-      "1.5",
-      "x",
-      "''",
-      "true",
-      "[[]]",
-      "[{}]",
-      "{ a: 1 }",
-      ".inf",
-      "'1 s'",
-    );
+    const collections = ["[]", "{}", "[[]]", "[{}]", "{ a: 1 }"];
+    const value = fc.constantFrom(...collections, "null", "0", "-1", "1.5", "x", "''", "true", ".inf", "'1 s'");
     const lineIndex = fc.nat(lines.length - 2);
     await fc.assert(
       fc.property(lineIndex, value, (index, put) => {
@@ -490,17 +446,8 @@ describe("any text gives a scenario or a ScenarioError, with one line for each m
   });
 
   test("assignments", { tags: "slow" }, async () => {
-    const path = fc.constantFrom(
-      "seed",
-      "cluster",
-      "cluster.join",
-      "faults.0",
-      "faults.0.at",
-      "workload.1.from.0",
-      "a..b",
-      "",
-      "0",
-    );
+    const fields = ["seed", "cluster", "cluster.join", "faults.0", "faults.0.at", "workload.1.from.0"];
+    const path = fc.constantFrom(...fields, "a..b", "", "0");
     const assignment = fc
       .tuple(path, fc.constantFrom("=", "", "==", ".0=", ".x="), piece)
       .map((parts) => parts.join(""));

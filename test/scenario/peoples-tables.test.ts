@@ -66,6 +66,20 @@ describe("round trips of 30, 40 and 60 ms between three sites", () => {
     ["full-width digits", list("from,to,rtt", "３０")],
     ["R's quotation marks", '"a" "b" "c"\n"a" 0 30 60\n"b" 30 0 40\n"c" 60 40 0\n'],
     ["zeros and dashes one way", ",a,b,c\na,,0,-1\nb,30,,--\nc,60,40,\n"],
+    ["a plain list of pairs", list("from,to,rtt_ms")],
+    ["an unclear header", list("region,region,p50")],
+    ["a matrix aligned with spaces", "      a    b    c\na     -    30   60\nb     30   -    40\nc     60   40   -\n"],
+    ["a matrix with semicolons and decimal commas", ";a;b;c\na;;30,0;60\nb;30;;40\nc;60;40;\n"],
+    ["a matrix of R, which names no corner", "a\tb\tc\na\tNA\t30\t60\nb\t30\tNA\t40\nc\t60\t40\tNA\n"],
+    ["a matrix with means beside it", ",a,b,c,avg\na,,30,60,45\nb,30,,40,35\nc,60,40,,50\n"],
+    [
+      "a matrix in Markdown",
+      "| | a | b | c |\n|:--|--:|--:|--:|\n| a | - | 30 | 60 |\n| b | 30 | - | 40 |\n| c | 60 | 40 | - |\n",
+    ],
+    [
+      "a matrix drawn in a terminal",
+      "+---+----+----+----+\n|   | a  | b  | c  |\n+---+----+----+----+\n| a | -  | 30 | 60 |\n| b | 30 | -  | 40 |\n| c | 60 | 40 | -  |\n+---+----+----+----+\n",
+    ],
   ])("%s", (_, text) => {
     const { sites, rows } = read(text);
     expect(sites).toEqual(["a", "b", "c"]);
@@ -75,6 +89,10 @@ describe("round trips of 30, 40 and 60 ms between three sites", () => {
       [30, 20, 0.1],
     ]);
   });
+});
+
+test("JSON is recognized, whatever the file is called", () => {
+  expect(read('{ "a": { "b": 12 } }').latency).toEqual([1e5, 6e6, 6e6, 1e5]);
 });
 
 describe("what has no value", () => {
@@ -189,11 +207,8 @@ describe("names of sites", () => {
   test("may have commas or spaces between spaces", () => {
     const commas = read("Ash+Vale,+AA11 Birch,+BB12 4\nBirch,+BB12 Cedar,+CC13 7\n", ", values: one-way");
     expect(commas.rows[0]).toEqual([0.1, 4, 11]);
-    expect(read("East US    West US 2   60\nWest US 2  North Isle  80\n").sites).toEqual([
-      "East US",
-      "West US 2",
-      "North Isle",
-    ]);
+    const spaces = read("East US    West US 2   60\nWest US 2  North Isle  80\n");
+    expect(spaces.sites).toEqual(["East US", "West US 2", "North Isle"]);
   });
 
   test("may be called like the columns of a list, or like a total", () => {

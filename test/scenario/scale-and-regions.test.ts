@@ -50,14 +50,7 @@ describe("the name of a region", () => {
       "cluster.join=null",
       "cluster.join={ lists: { all: [1], eu: [3], eu-west-b: [4] } }",
     );
-    expect(faults).toMatchObject([
-      {
-        sides: [
-          [1, 2],
-          [3, 4],
-        ],
-      },
-    ]);
+    expect(faults.map(({ sides }) => sides.join(" | "))).toEqual(["1,2 | 3,4"]);
     expect(workload).toMatchObject([{ from: [1, 2] }]);
     expect(cluster.join).toMatchObject({ lists: [[3], [4], [1], [1]] });
     expect(changed("cluster.groups.2.site=eu-west").cluster.nodes.map(({ site }) => site)).toEqual([0, 1, 0, 1]);

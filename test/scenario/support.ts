@@ -55,3 +55,9 @@ export function parseFile(file: string, overrides: readonly string[] = []): Scen
   const read = (path: string) => readFileSync(path, "utf8");
   return parseScenario({ file, text: read(file), read, overrides });
 }
+
+/** A link, limit or change from site `from` to site `to`, and its twin for the way back. */
+export const bothWays = (from: number, to: number, fields: object) => [
+  { from, to, ...fields },
+  { from: to, to: from, ...fields },
+];

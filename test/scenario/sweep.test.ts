@@ -82,14 +82,7 @@ describe("the grid", () => {
   test("has every combination, the last axis varying fastest", () => {
     const { sweep, settingsAt, scenarioAt } = study(grid);
     expect(sweep.axes.map(({ name }) => name)).toEqual(["protocol.maxHops", "version"]);
-    expect(sweep.points).toEqual([
-      [0, 0],
-      [0, 1],
-      [0, 2],
-      [1, 0],
-      [1, 1],
-      [1, 2],
-    ]);
+    expect(sweep.points.map(String)).toEqual(["0,0", "0,1", "0,2", "1,0", "1,1", "1,2"]);
     expect(settingsAt(5)).toEqual([
       "protocol.maxHops=5",
       "protocol.preset=cockroach-2.1",
