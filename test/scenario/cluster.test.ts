@@ -3,6 +3,7 @@ import { defineScenario } from "../../src/index.ts";
 import { nodeIdIn, resolveNodeNames } from "../../src/scenario/cluster/node-names.ts";
 import { formatIds, nodeSitesOf, nodeWords } from "../../src/scenario/cluster/node-words.ts";
 import { siteNames } from "../../src/scenario/sites/site-names.ts";
+import { testRefusals } from "./refusals.ts";
 import { base, parse, refusal } from "./support.ts";
 
 const threeSites = "network: { sites: { names: [a, b, c], latency: 1 ms } }\n";
@@ -31,43 +32,24 @@ describe("placement", () => {
     expect(sitesOf("{ nodes: 200000 }")).toHaveLength(200_000);
   });
 
-  test.each([
-    ["{ nodes: 0 }", "19: cluster.nodes: expected a whole number from 1 to 200000, found 0"],
-    ["{ nodes: 200001 }", "19: cluster.nodes: expected a whole number from 1 to 200000, found 200001"],
-    ["{ nodes: nine }", '19: cluster.nodes: expected a whole number from 1 to 200000, found "nine"'],
-    ["{}", '10: cluster: expected either "nodes" or "groups"'],
-    [
-      "{ nodes: 1, groups: [{ name: g, nodes: 2, site: a }] }",
-      `30: cluster.groups: "nodes" can only grow the groups' 2 nodes, so shrink a group's own "nodes" instead`,
-    ],
-    [
-      "{ nodes: 3, placement: d }",
+  testRefusals("scenarios/x.yaml:3:", (text) => refusal(cluster(text)), {
+    "{ nodes: 0 }": "19: cluster.nodes: expected a whole number from 1 to 200000, found 0",
+    "{ nodes: 200001 }": "19: cluster.nodes: expected a whole number from 1 to 200000, found 200001",
+    "{ nodes: nine }": '19: cluster.nodes: expected a whole number from 1 to 200000, found "nine"',
+    "{}": '10: cluster: expected either "nodes" or "groups"',
+    "{ nodes: 1, groups: [{ name: g, nodes: 2, site: a }] }": `30: cluster.groups: "nodes" can only grow the groups' 2 nodes, so shrink a group's own "nodes" instead`,
+    "{ nodes: 3, placement: d }":
       '33: cluster.placement: no site is called "d"; known: even, round-robin, random, a, b, c',
-    ],
-    [
-      "{ placement: a, groups: [{ name: g, nodes: 2, site: a }] }",
+    "{ placement: a, groups: [{ name: g, nodes: 2, site: a }] }":
       '23: cluster.placement: goes with "nodes"; a group has its own "site"',
-    ],
-    ["{ groups: [] }", "20: cluster.groups: expected a list of groups with at least 1, found 0"],
-    [
-      "{ groups: [{ name: g, nodes: 2 }] }",
-      '21: cluster.groups.0: missing key "site": expected even or one of 3 sites',
-    ],
-    [
-      "{ groups: [{ name: g, nodes: 2, site: even }, { name: g, nodes: 2, site: a }] }",
+    "{ groups: [] }": "20: cluster.groups: expected a list of groups with at least 1, found 0",
+    "{ groups: [{ name: g, nodes: 2 }] }": '21: cluster.groups.0: missing key "site": expected even or one of 3 sites',
+    "{ groups: [{ name: g, nodes: 2, site: even }, { name: g, nodes: 2, site: a }] }":
       '64: cluster.groups.1.name: duplicate group "g"',
-    ],
-    [
-      "{ groups: [{ name: all, nodes: 2, site: a }] }",
-      '29: cluster.groups.0.name: "all" is taken; choose another name',
-    ],
-    ["{ groups: [{ name: '', nodes: 2, site: a }] }", "29: cluster.groups.0.name: expected a name, found an empty one"],
-    [
-      "{ groups: [{ name: g, nodes: 150000, site: a }, { name: h, nodes: 150000, site: a }] }",
+    "{ groups: [{ name: all, nodes: 2, site: a }] }": '29: cluster.groups.0.name: "all" is taken; choose another name',
+    "{ groups: [{ name: '', nodes: 2, site: a }] }": "29: cluster.groups.0.name: expected a name, found an empty one",
+    "{ groups: [{ name: g, nodes: 150000, site: a }, { name: h, nodes: 150000, site: a }] }":
       "20: cluster.groups: expected at most 200000 nodes, found 300000",
-    ],
-  ])("%s", (text, message) => {
-    expect(refusal(cluster(text))).toBe(`scenarios/x.yaml:3:${message}`);
   });
 });
 
@@ -82,17 +64,13 @@ describe("join", () => {
     expect(parse(cluster(`{ nodes: 9, join: ${text} }`)).cluster.join).toEqual(join);
   });
 
-  test.each([
-    [
-      "frist",
+  testRefusals("scenarios/x.yaml:", (text) => refusal(cluster(`{ nodes: 9, join: ${text} }`)), {
+    frist:
       '3:28: cluster.join: expected first, ring, line, { first: 3 }, { random: 3 }, { dns: all }, { nodes: [1, 2] }, { lists: { eu: [1] } } or { file: join.csv }, found "frist"',
-    ],
-    ["{ random: 9 }", "3:38: cluster.join.random: a node can know 8 others of 9 nodes, found 9"],
-    ["{ nodes: [1, 10] }", "3:41: cluster.join.nodes.1: there is no node 10; ids are 1 to 9"],
-    ["{ nodes: [1, 1] }", "3:41: cluster.join.nodes.1: duplicate node 1"],
-    ["{ nodes: [eu] }", '3:38: cluster.join.nodes.0: expected a whole number from 1 to 200000, found "eu"'],
-  ])("%s", (text, message) => {
-    expect(refusal(cluster(`{ nodes: 9, join: ${text} }`))).toBe(`scenarios/x.yaml:${message}`);
+    "{ random: 9 }": "3:38: cluster.join.random: a node can know 8 others of 9 nodes, found 9",
+    "{ nodes: [1, 10] }": "3:41: cluster.join.nodes.1: there is no node 10; ids are 1 to 9",
+    "{ nodes: [1, 1] }": "3:41: cluster.join.nodes.1: duplicate node 1",
+    "{ nodes: [eu] }": '3:38: cluster.join.nodes.0: expected a whole number from 1 to 200000, found "eu"',
   });
 });
 
@@ -122,15 +100,13 @@ describe("locality", () => {
     ]);
   });
 
-  test.each([
-    ['"region={siet}"', '3:33: cluster.locality: unknown placeholder "{siet}"; did you mean "{site}"?'],
-    ['"region={group}"', '3:33: cluster.locality: unknown placeholder "{group}"; known: {node}, {site}'],
-    ['"region={site"', '3:33: cluster.locality: unknown placeholder "{site"; did you mean "{site}"?'],
-    ['"region"', '3:33: cluster.locality: expected tiers such as "region={site},zone={group}", found "region"'],
-    ['""', '3:33: cluster.locality: expected tiers such as "region={site},zone={group}", found ""'],
-    ['"a=1,a=2"', '3:33: cluster.locality: duplicate tier "a"'],
-  ])("%s", (text, message) => {
-    expect(refusal(cluster(`{ nodes: 9, locality:  ${text} }`))).toBe(`scenarios/x.yaml:${message}`);
+  testRefusals("scenarios/x.yaml:", (text) => refusal(cluster(`{ nodes: 9, locality:  ${text} }`)), {
+    '"region={siet}"': '3:33: cluster.locality: unknown placeholder "{siet}"; did you mean "{site}"?',
+    '"region={group}"': '3:33: cluster.locality: unknown placeholder "{group}"; known: {node}, {site}',
+    '"region={site"': '3:33: cluster.locality: unknown placeholder "{site"; did you mean "{site}"?',
+    '"region"': '3:33: cluster.locality: expected tiers such as "region={site},zone={group}", found "region"',
+    '""': '3:33: cluster.locality: expected tiers such as "region={site},zone={group}", found ""',
+    '"a=1,a=2"': '3:33: cluster.locality: duplicate tier "a"',
   });
 });
 

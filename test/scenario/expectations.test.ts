@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { testRefusals } from "./refusals.ts";
 import { base, parse, refusal } from "./support.ts";
 
 const second = 1e9;
@@ -67,88 +68,54 @@ describe("expectations", () => {
     ]);
   });
 
-  test.each([
-    ["membrship.time: { max: 5 s }", '12:3: expect: unknown key "membrship.time"; did you mean "membership.time"?'],
-    [
-      "bytes.total: 5 MiB",
-      '12:16: expect.bytes.total: expected a mapping with keys such as "max", found "5 MiB"; did you mean { max: 5 MiB }?',
-    ],
-    [
-      "connected: 100 %",
-      '12:14: expect.connected: expected a mapping with keys such as "min", found "100 %"; did you mean { min: 100 % }?',
-    ],
-    [
-      "redundancy: 5 %",
-      '12:15: expect.redundancy: expected a mapping with keys such as "max", found "5 %"; did you mean { max: 5 % }?',
-    ],
-    ["bytes.total: []", "12:16: expect.bytes.total: expected a list of expectations with at least 1, found 0"],
-    [
-      "membership.time: { max: 5 MiB }",
-      '12:27: expect.membership.time.max: expected a duration with its unit such as "60 s", found the unknown unit "MiB"; known: ns, us, µs, ms, s, min, h, d',
-    ],
-    [
-      "bytes.total: { max: 5 }",
-      '12:23: expect.bytes.total.max: expected a size with its unit such as "64 KiB", found 5; did you mean "5 B"?',
-    ],
-    [
-      "steady.bytesPerSecond: { max: 5 KiB }",
-      '12:33: expect.steady.bytesPerSecond.max: expected a rate with its unit such as "3 KiB/s", found the unknown unit "KiB"; known: bit/s, kbit/s, Mbit/s, Gbit/s, B/s, kB/s, MB/s, GB/s, KiB/s, MiB/s, GiB/s, MB/month, GB/month, TB/month, GiB/month',
-    ],
-    [
-      "redundancy: { max: 0.5 }",
-      '12:22: expect.redundancy.max: expected a percentage such as "10 %", found 0.5; did you mean "50 %"?',
-    ],
-    [
-      "bound.overhead: { max: 3 x }",
-      '12:26: expect.bound.overhead.max: expected a number of at least 0, without a unit, found "3 x"',
-    ],
-    ["callbacks: {}", '12:14: expect.callbacks: expected "min" or "max" or both, found neither'],
-    [
-      "membership.time: { min: 5 s, max: 3 s }",
-      '12:27: expect.membership.time.min: expected at most "max", "3 s", found "5 s"',
-    ],
-    ["bytes.total: { max: 1 B, ovr: mean }", '12:28: expect.bytes.total: unknown key "ovr"; did you mean "over"?'],
-    [
-      "bytes.total: { max: 1 B, over: best }",
-      '12:34: expect.bytes.total.over: expected worst, mean, median or p95, found "best"',
-    ],
-  ])("are read with care: %s", (text, message) => {
-    expect(refused(text)).toBe(`scenarios/x.yaml:${message}`);
+  describe("are read with care", () => {
+    testRefusals("scenarios/x.yaml:", refused, {
+      "membrship.time: { max: 5 s }": '12:3: expect: unknown key "membrship.time"; did you mean "membership.time"?',
+      "bytes.total: 5 MiB":
+        '12:16: expect.bytes.total: expected a mapping with keys such as "max", found "5 MiB"; did you mean { max: 5 MiB }?',
+      "connected: 100 %":
+        '12:14: expect.connected: expected a mapping with keys such as "min", found "100 %"; did you mean { min: 100 % }?',
+      "redundancy: 5 %":
+        '12:15: expect.redundancy: expected a mapping with keys such as "max", found "5 %"; did you mean { max: 5 % }?',
+      "bytes.total: []": "12:16: expect.bytes.total: expected a list of expectations with at least 1, found 0",
+      "membership.time: { max: 5 MiB }":
+        '12:27: expect.membership.time.max: expected a duration with its unit such as "60 s", found the unknown unit "MiB"; known: ns, us, µs, ms, s, min, h, d',
+      "bytes.total: { max: 5 }":
+        '12:23: expect.bytes.total.max: expected a size with its unit such as "64 KiB", found 5; did you mean "5 B"?',
+      "steady.bytesPerSecond: { max: 5 KiB }":
+        '12:33: expect.steady.bytesPerSecond.max: expected a rate with its unit such as "3 KiB/s", found the unknown unit "KiB"; known: bit/s, kbit/s, Mbit/s, Gbit/s, B/s, kB/s, MB/s, GB/s, KiB/s, MiB/s, GiB/s, MB/month, GB/month, TB/month, GiB/month',
+      "redundancy: { max: 0.5 }":
+        '12:22: expect.redundancy.max: expected a percentage such as "10 %", found 0.5; did you mean "50 %"?',
+      "bound.overhead: { max: 3 x }":
+        '12:26: expect.bound.overhead.max: expected a number of at least 0, without a unit, found "3 x"',
+      "callbacks: {}": '12:14: expect.callbacks: expected "min" or "max" or both, found neither',
+      "membership.time: { min: 5 s, max: 3 s }":
+        '12:27: expect.membership.time.min: expected at most "max", "3 s", found "5 s"',
+      "bytes.total: { max: 1 B, ovr: mean }": '12:28: expect.bytes.total: unknown key "ovr"; did you mean "over"?',
+      "bytes.total: { max: 1 B, over: best }":
+        '12:34: expect.bytes.total.over: expected worst, mean, median or p95, found "best"',
+    });
   });
 
-  test.each([
-    [
-      "bytes.total: { max: -1 B }",
-      '12:23: expect.bytes.total.max: expected a size with its unit such as "64 KiB", found the negative "-1 B"',
-    ],
-    [
-      "connections.failed: { max: -1 }",
-      "12:30: expect.connections.failed.max: expected a number of at least 0, without a unit, found -1",
-    ],
-    [
-      "connections.failed: { min: 0 }",
-      "12:30: expect.connections.failed.min: expected more than 0, which no run can be below, found 0",
-    ],
-    [
-      "bytes.perNode: { min: 0 B }",
-      '12:25: expect.bytes.perNode.min: expected more than 0, which no run can be below, found "0 B"',
-    ],
-    [
-      "membership.share: { max: 100 % }",
-      '12:28: expect.membership.share.max: expected less than 100 %, which no run can be above, found "100 %"',
-    ],
-    ["membership.share: { min: 101 % }", '12:28: expect.membership.share.min: expected at most 100 %, found "101 %"'],
-    [
-      "settled.time: { min: 61 s }",
-      '12:24: expect.settled.time.min: expected at most 1 min, as long as a run can take over it, found "61 s"',
-    ],
-    [
-      "dissemination.t50: { from: 50 s, min: 11 s }",
-      '12:41: expect.dissemination.t50.min: expected at most 10 s, as long as a run can take over it, found "11 s"',
-    ],
-    ["hops: { max: 0 }", "12:16: expect.hops.max: expected at least 1: no info arrives over fewer hops, found 0"],
-  ])("can be met and can be violated: %s", (text, message) => {
-    expect(refused(text)).toBe(`scenarios/x.yaml:${message}`);
+  describe("can be met and can be violated", () => {
+    testRefusals("scenarios/x.yaml:", refused, {
+      "bytes.total: { max: -1 B }":
+        '12:23: expect.bytes.total.max: expected a size with its unit such as "64 KiB", found the negative "-1 B"',
+      "connections.failed: { max: -1 }":
+        "12:30: expect.connections.failed.max: expected a number of at least 0, without a unit, found -1",
+      "connections.failed: { min: 0 }":
+        "12:30: expect.connections.failed.min: expected more than 0, which no run can be below, found 0",
+      "bytes.perNode: { min: 0 B }":
+        '12:25: expect.bytes.perNode.min: expected more than 0, which no run can be below, found "0 B"',
+      "membership.share: { max: 100 % }":
+        '12:28: expect.membership.share.max: expected less than 100 %, which no run can be above, found "100 %"',
+      "membership.share: { min: 101 % }": '12:28: expect.membership.share.min: expected at most 100 %, found "101 %"',
+      "settled.time: { min: 61 s }":
+        '12:24: expect.settled.time.min: expected at most 1 min, as long as a run can take over it, found "61 s"',
+      "dissemination.t50: { from: 50 s, min: 11 s }":
+        '12:41: expect.dissemination.t50.min: expected at most 10 s, as long as a run can take over it, found "11 s"',
+      "hops: { max: 0 }": "12:16: expect.hops.max: expected at least 1: no info arrives over fewer hops, found 0",
+    });
   });
 
   test.each([
@@ -161,45 +128,27 @@ describe("expectations", () => {
     expect(expectations(text)).toHaveLength(1);
   });
 
-  test.each([
-    [
-      'bytes.total: { max: 1 B, keys: "load:*" }',
-      '12:28: expect.bytes.total: this metric cannot be measured by "keys"; it can by nodes, from, to; what keys make up is bytes.infos',
-    ],
-    [
-      'bytes.wire: { max: 1 B, keys: "load:*" }',
-      '12:27: expect.bytes.wire: this metric cannot be measured by "keys"; it can by nodes, from, to',
-    ],
-    [
-      "membership.time: { max: 1 s, nodes: eu }",
-      '12:32: expect.membership.time: this metric cannot be measured by "nodes"; it is of the whole run alone',
-    ],
-    [
-      "bytes.total: { max: 1 B, nodes: bot }",
-      '12:35: expect.bytes.total.nodes: no group or site is called "bot"; did you mean "both"?',
-    ],
-    [
-      "bytes.total: { max: 1 B, nodes: [2, 12] }",
-      "12:39: expect.bytes.total.nodes.1: there is no node 12; ids are 1 to 9",
-    ],
-    [
-      "bytes.total: { max: 1 B, from: 60 s }",
-      '12:34: expect.bytes.total.from: expected a time before the end of the run at "60 s", found "60 s"',
-    ],
-    [
-      "bytes.total: { max: 1 B, to: 61 s }",
-      '12:32: expect.bytes.total.to: expected at most the duration of the run, "60 s", found "61 s"',
-    ],
-    [
-      "bytes.total: { max: 1 B, from: 5 s, to: 5000 ms }",
-      '12:43: expect.bytes.total.to: expected a time after "from", 5 s, found "5000 ms"',
-    ],
-    [
-      "dissemination.t99: { max: 1 s }\n  dissemination.t99.max: { max: 2 s }",
-      "13:26: expect.dissemination.t99.max: dissemination.t99.max is expected twice over the same part of the run, once as dissemination.t99; to override a limit, add .max or .min to the name as the file has it, as in --set expect.dissemination.t99.max.max=VALUE",
-    ],
-  ])("have parts of the run that there are: %s", (text, message) => {
-    expect(refused(text)).toBe(`scenarios/x.yaml:${message}`);
+  describe("have parts of the run that there are", () => {
+    testRefusals("scenarios/x.yaml:", refused, {
+      'bytes.total: { max: 1 B, keys: "load:*" }':
+        '12:28: expect.bytes.total: this metric cannot be measured by "keys"; it can by nodes, from, to; what keys make up is bytes.infos',
+      'bytes.wire: { max: 1 B, keys: "load:*" }':
+        '12:27: expect.bytes.wire: this metric cannot be measured by "keys"; it can by nodes, from, to',
+      "membership.time: { max: 1 s, nodes: eu }":
+        '12:32: expect.membership.time: this metric cannot be measured by "nodes"; it is of the whole run alone',
+      "bytes.total: { max: 1 B, nodes: bot }":
+        '12:35: expect.bytes.total.nodes: no group or site is called "bot"; did you mean "both"?',
+      "bytes.total: { max: 1 B, nodes: [2, 12] }":
+        "12:39: expect.bytes.total.nodes.1: there is no node 12; ids are 1 to 9",
+      "bytes.total: { max: 1 B, from: 60 s }":
+        '12:34: expect.bytes.total.from: expected a time before the end of the run at "60 s", found "60 s"',
+      "bytes.total: { max: 1 B, to: 61 s }":
+        '12:32: expect.bytes.total.to: expected at most the duration of the run, "60 s", found "61 s"',
+      "bytes.total: { max: 1 B, from: 5 s, to: 5000 ms }":
+        '12:43: expect.bytes.total.to: expected a time after "from", 5 s, found "5000 ms"',
+      "dissemination.t99: { max: 1 s }\n  dissemination.t99.max: { max: 2 s }":
+        "13:26: expect.dissemination.t99.max: dissemination.t99.max is expected twice over the same part of the run, once as dissemination.t99; to override a limit, add .max or .min to the name as the file has it, as in --set expect.dissemination.t99.max.max=VALUE",
+    });
   });
 
   test("of one metric, for different parts or seeds", () => {

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { activeFaultOf } from "../../src/measure/impact/active-fault.ts";
 import { actionOf, isCut, nounOf } from "../../src/scenario/faults/kinds.ts";
 import { faultSeries } from "../../src/scenario/faults/series.ts";
+import { testRefusals } from "./refusals.ts";
 import { base, parse, refusal } from "./support.ts";
 
 const faults = (...list: string[]) => `${base}faults:\n${list.map((fault) => `  - ${fault}\n`).join("")}`;
@@ -167,188 +168,100 @@ test.each([
   expect(onlyFault(`{ crash: 1, restart: 1 s, ${when} }`)).toMatchObject(times);
 });
 
-const down = "down: 5 s";
-
 describe("mistakes", () => {
-  test.each([
-    ["{ partition: [[eu], [us]] }", '5: faults.0: missing key "at": expected a duration with its unit such as "60 s"'],
-    [
-      "{ at: 60 s, partition: [[eu], [us]] }",
+  testRefusals("scenarios/x.yaml:11:", (fault) => refusal(faults(fault)), {
+    "{ partition: [[eu], [us]] }": '5: faults.0: missing key "at": expected a duration with its unit such as "60 s"',
+    "{ at: 60 s, partition: [[eu], [us]] }":
       '11: faults.0.at: expected a time before the end of the run at "60 s", found "60 s"',
-    ],
-    [
-      "{ at: 20 s, for: 41 s, partition: [[eu], [us]] }",
+    "{ at: 20 s, for: 41 s, partition: [[eu], [us]] }":
       '22: faults.0.for: "41 s" after "at" is past the end of the run at "60 s"; leave it out for never',
-    ],
-    [
-      "{ at: 1 s, partition: [eu, us] }",
+    "{ at: 1 s, partition: [eu, us] }":
       "27: faults.0.partition: some nodes are on no side; write [[eu], [us]] to cut these off from each other, or [[eu, us], rest] to cut them off from the rest",
-    ],
-    ["{ at: 1 s, partition: [[eu]] }", "27: faults.0.partition: expected a list of sides with at least 2, found 1"],
-    [
-      "{ at: 1 s, partition: [[eu], []] }",
-      "34: faults.0.partition.1: expected a list of nodes with at least 1, found 0",
-    ],
-    ["{ at: 1 s, partition: [[eu], [us, 3]] }", "39: faults.0.partition.1.1: node 3 is already on another side"],
-    ["{ at: 1 s, partition: [[eu], [frankfurt]] }", "35: faults.0.partition.1.0: node 1 is already on another side"],
-    ["{ at: 1 s, partition: [[eu], [10]] }", "35: faults.0.partition.1.0: there is no node 10; ids are 1 to 9"],
-    ["{ at: 1 s, partition: { from: eu, to: [us, 2] } }", "43: faults.0.partition.to: node 2 is on both sides"],
-    [
-      "{ at: 1 s, partition: { from: eu } }",
+    "{ at: 1 s, partition: [[eu]] }": "27: faults.0.partition: expected a list of sides with at least 2, found 1",
+    "{ at: 1 s, partition: [[eu], []] }": "34: faults.0.partition.1: expected a list of nodes with at least 1, found 0",
+    "{ at: 1 s, partition: [[eu], [us, 3]] }": "39: faults.0.partition.1.1: node 3 is already on another side",
+    "{ at: 1 s, partition: [[eu], [frankfurt]] }": "35: faults.0.partition.1.0: node 1 is already on another side",
+    "{ at: 1 s, partition: [[eu], [10]] }": "35: faults.0.partition.1.0: there is no node 10; ids are 1 to 9",
+    "{ at: 1 s, partition: { from: eu, to: [us, 2] } }": "43: faults.0.partition.to: node 2 is on both sides",
+    "{ at: 1 s, partition: { from: eu } }":
       '27: faults.0.partition: missing key "to": expected a node id, the name of a group or site, or all',
-    ],
-    [
-      "{ at: 1 s, partition: [[eu], [us]], name: all }",
+    "{ at: 1 s, partition: [[eu], [us]], name: all }":
       '47: faults.0.name: "all" means all partitions; expected another name',
-    ],
-    ["{ at: 1 s, heal: all }", "22: faults.0.heal: there is no partition to heal"],
-    ["{ at: 1 s, heal: ocean }", '22: faults.0.heal: no partition is called "ocean"; known: all'],
-    ["{ at: 1 s, crash: 10 }", "23: faults.0.crash: there is no node 10; ids are 1 to 9"],
-    [
-      "{ at: 1 s, crash: { nodes: eu } }",
+    "{ at: 1 s, heal: all }": "22: faults.0.heal: there is no partition to heal",
+    "{ at: 1 s, heal: ocean }": '22: faults.0.heal: no partition is called "ocean"; known: all',
+    "{ at: 1 s, crash: 10 }": "23: faults.0.crash: there is no node 10; ids are 1 to 9",
+    "{ at: 1 s, crash: { nodes: eu } }":
       "23: faults.0.crash: expected a node id, the name of a group or site, a list of these, { random: 2 } or { hubs: 2 }, found a mapping",
-    ],
-    ["{ at: 1 s, crash: { random: 10 } }", "33: faults.0.crash.random: there are 9 nodes, found 10"],
-    ["{ at: 1 s, crash: { random: 4, of: eu } }", "33: faults.0.crash.random: there are 3 nodes, found 4"],
-    ["{ at: 1 s, crash: { random: 0 % } }", "33: faults.0.crash.random: expected more than 0 %"],
-    ["{ at: 1 s, crash: uss }", '23: faults.0.crash: no group or site is called "uss"; did you mean "us"?'],
-    [
-      "{ at: 1 s, crash: { group: uss } }",
+    "{ at: 1 s, crash: { random: 10 } }": "33: faults.0.crash.random: there are 9 nodes, found 10",
+    "{ at: 1 s, crash: { random: 4, of: eu } }": "33: faults.0.crash.random: there are 3 nodes, found 4",
+    "{ at: 1 s, crash: { random: 0 % } }": "33: faults.0.crash.random: expected more than 0 %",
+    "{ at: 1 s, crash: uss }": '23: faults.0.crash: no group or site is called "uss"; did you mean "us"?',
+    "{ at: 1 s, crash: { group: uss } }":
       '32: faults.0.crash.group: no group or site is called "uss"; did you mean "us"?',
-    ],
-    [
-      "{ at: 55 s, crash: 1, restart: 8 s }",
+    "{ at: 55 s, crash: 1, restart: 8 s }":
       '36: faults.0.restart: "8 s" after "at" is past the end of the run at "60 s"; leave it out for never',
-    ],
-    [
-      "{ at: 1 s, crash: 1, memory: kept }",
+    "{ at: 1 s, crash: 1, memory: kept }":
       '34: faults.0.memory: goes with "restart": a node that does not come back has no memory',
-    ],
-    [
-      "{ at: 50 s, stop: all, each: 2 s, restart: 1 s }",
-      `34: faults.0.each: the last node's turn is past the end of the run at "60 s"`,
-    ],
-    ["{ at: 1 s, crash: 1, times: 3 }", '33: faults.0.times: goes with "every"'],
-    [
-      "{ at: 1 s, crash: 1, until: 3 s }",
+    "{ at: 50 s, stop: all, each: 2 s, restart: 1 s }": `34: faults.0.each: the last node's turn is past the end of the run at "60 s"`,
+    "{ at: 1 s, crash: 1, times: 3 }": '33: faults.0.times: goes with "every"',
+    "{ at: 1 s, crash: 1, until: 3 s }":
       '33: faults.0.until: goes with "every"; how long a fault lasts is in "for", or "restart"',
-    ],
-    [
-      "{ at: 1 s, crash: 1, every: 20 s, times: 4, restart: 1 s }",
+    "{ at: 1 s, crash: 1, every: 20 s, times: 4, restart: 1 s }":
       '46: faults.0.times: 4 times "20 s" apart is past the end of the run at "60 s": expected at most 3',
-    ],
-    [
-      "{ at: 1 s, pause: 1, for: 1 ms, every: 1 ms }",
-      "44: faults.0.every: that is 59000 times, expected at most 10000",
-    ],
-    [
-      "{ at: 9 s, crash: 1, every: 1 s, until: 61 s, restart: 500 ms }",
+    "{ at: 1 s, pause: 1, for: 1 ms, every: 1 ms }": "44: faults.0.every: that is 59000 times, expected at most 10000",
+    "{ at: 9 s, crash: 1, every: 1 s, until: 61 s, restart: 500 ms }":
       '45: faults.0.until: expected at most the duration of the run, "60 s", found "61 s"',
-    ],
-    [
-      "{ at: 9 s, crash: 1, every: 1 s, until: 9 s }",
+    "{ at: 9 s, crash: 1, every: 1 s, until: 9 s }":
       '45: faults.0.until: expected a time after the first one, found "9 s"',
-    ],
-    ["{ at: { random: [9 s, 8 s] }, crash: 1 }", '27: faults.0.at.random.1: expected a time after "9 s", found "8 s"'],
-    [
-      "{ at: { random: [9 s] }, crash: 1 }",
+    "{ at: { random: [9 s, 8 s] }, crash: 1 }": '27: faults.0.at.random.1: expected a time after "9 s", found "8 s"',
+    "{ at: { random: [9 s] }, crash: 1 }":
       "21: faults.0.at.random: expected a list of two times with at least 2, found 1",
-    ],
-    [
-      "{ at: 1 s, slow: { node: 1, factor: 10 } }",
-      '41: faults.0.slow.factor: expected a factor such as "x10", found 10',
-    ],
-    [
-      "{ at: 1 s, slow: { node: 1, factor: x0.5 } }",
+    "{ at: 1 s, slow: { node: 1, factor: 10 } }": '41: faults.0.slow.factor: expected a factor such as "x10", found 10',
+    "{ at: 1 s, slow: { node: 1, factor: x0.5 } }":
       '41: faults.0.slow.factor: expected a factor from x1 to x1000000, found "x0.5"',
-    ],
-    ["{ at: 1 s, slow: { factor: x2 } }", '22: faults.0.slow: expected either "node" or "nodes"'],
-    [
-      "{ at: 1 s, slow: { node: 1, nodes: 2, factor: x2 } }",
+    "{ at: 1 s, slow: { factor: x2 } }": '22: faults.0.slow: expected either "node" or "nodes"',
+    "{ at: 1 s, slow: { node: 1, nodes: 2, factor: x2 } }":
       '40: faults.0.slow.nodes: expected either "node" or "nodes", found both',
-    ],
-    ["{ at: 1 s, clock: { node: 1 } }", '23: faults.0.clock: expected an "offset" or a "drift" other than 0'],
-    [
-      "{ at: 1 s, clock: { node: 1, offset: 5 } }",
+    "{ at: 1 s, clock: { node: 1 } }": '23: faults.0.clock: expected an "offset" or a "drift" other than 0',
+    "{ at: 1 s, clock: { node: 1, offset: 5 } }":
       '42: faults.0.clock.offset: expected a duration with its unit such as "-250 ms", found 5; did you mean "5 ms" or "5 s"?',
-    ],
-    [
-      "{ at: 1 s, clock: { node: 1, drift: 5 % } }",
+    "{ at: 1 s, clock: { node: 1, drift: 5 % } }":
       '41: faults.0.clock.drift: expected a ratio such as "50 ppm", found the unknown unit "%"; known: ppm',
-    ],
-    [
-      "{ at: 1 s, clock: { node: 1, drift: 200000 ppm } }",
+    "{ at: 1 s, clock: { node: 1, drift: 200000 ppm } }":
       '41: faults.0.clock.drift: expected from -100000 ppm to 100000 ppm, found "200000 ppm"',
-    ],
-    [`{ churn: { ${down} } }`, '14: faults.0.churn: expected either "every" or "rate"'],
-    [
-      `{ churn: { ${down}, every: 1 s, rate: 5 %/min } }`,
+    "{ churn: { down: 5 s } }": '14: faults.0.churn: expected either "every" or "rate"',
+    "{ churn: { down: 5 s, every: 1 s, rate: 5 %/min } }":
       '45: faults.0.churn.rate: expected either "every" or "rate", found both',
-    ],
-    [
-      `{ churn: { ${down}, rate: 5 % } }`,
+    "{ churn: { down: 5 s, rate: 5 % } }":
       '33: faults.0.churn.rate: expected a rate such as "5 %/min", found the unknown unit "%"; known: %/s, %/min, %/h',
-    ],
-    [
-      "{ churn: { every: 1 s, down: { kind: pareto } } }",
+    "{ churn: { every: 1 s, down: { kind: pareto } } }":
       '34: faults.0.churn.down: expected 10 s or a distribution such as { kind: exponential, mean: 10 s }; kinds: uniform, exponential, lognormal, found the kind "pareto"',
-    ],
-    [
-      "{ churn: { every: 1 s, down: { kind: uniform, min: 2 s, max: 1 s } } }",
+    "{ churn: { every: 1 s, down: { kind: uniform, min: 2 s, max: 1 s } } }":
       '66: faults.0.churn.down.max: expected at least "min", "2 s", found "1 s"',
-    ],
-    [
-      `{ churn: { ${down}, every: 1 s, nodes: eu, keep: 3 } }`,
+    "{ churn: { down: 5 s, every: 1 s, nodes: eu, keep: 3 } }":
       "56: faults.0.churn.keep: expected less than 3, the number of nodes, found 3",
-    ],
-    [
-      `{ churn: { ${down}, every: 1 s }, at: 10 s, until: 10 s }`,
+    "{ churn: { down: 5 s, every: 1 s }, at: 10 s, until: 10 s }":
       '58: faults.0.until: expected a time after the first one, found "10 s"',
-    ],
-    [
-      "{ at: 60 s, linkDown: { nodes: 1 } }",
+    "{ at: 60 s, linkDown: { nodes: 1 } }":
       '11: faults.0.at: expected a time before the end of the run at "60 s", found "60 s"',
-    ],
-    [
-      "{ at: 59 s, for: 2 s, linkDown: { nodes: 1 } }",
+    "{ at: 59 s, for: 2 s, linkDown: { nodes: 1 } }":
       '22: faults.0.for: "2 s" after "at" is past the end of the run at "60 s"; leave it out for never',
-    ],
-    [
-      "{ at: 1 s, linkDown: us }",
-      '26: faults.0.linkDown: expected a mapping such as { between: [eu, us] }, found "us"',
-    ],
-    [
-      "{ at: 1 s, linkDown: { between: [eu] } }",
+    "{ at: 1 s, linkDown: us }": '26: faults.0.linkDown: expected a mapping such as { between: [eu, us] }, found "us"',
+    "{ at: 1 s, linkDown: { between: [eu] } }":
       "37: faults.0.linkDown.between: expected a list of two sides with at least 2, found 1",
-    ],
-    [
-      "{ at: 1 s, linkDown: { between: [eu, us, both] } }",
-      "37: faults.0.linkDown.between: expected two sides, found 3",
-    ],
-    ["{ at: 1 s, linkDown: { between: [eu, 3] } }", "42: faults.0.linkDown.between.1: node 3 is on both sides"],
-    [
-      "{ at: 1 s, linkDown: { from: eu, to: uss } }",
+    "{ at: 1 s, linkDown: { between: [eu, us, both] } }": "37: faults.0.linkDown.between: expected two sides, found 3",
+    "{ at: 1 s, linkDown: { between: [eu, 3] } }": "42: faults.0.linkDown.between.1: node 3 is on both sides",
+    "{ at: 1 s, linkDown: { from: eu, to: uss } }":
       '42: faults.0.linkDown.to: no group or site is called "uss"; did you mean "us"?',
-    ],
-    [
-      "{ at: 1 s, linkDown: { from: eu } }",
+    "{ at: 1 s, linkDown: { from: eu } }":
       '26: faults.0.linkDown: missing key "to": expected a node id, the name of a group or site, or all',
-    ],
-    ["{ at: 1 s, linkDown: { nodes: 1, loss: 1 % } }", '38: faults.0.linkDown: unknown key "loss"; known: nodes, only'],
-    [
-      "{ at: 1 s, degrade: { nodes: 1 } }",
+    "{ at: 1 s, linkDown: { nodes: 1, loss: 1 % } }": '38: faults.0.linkDown: unknown key "loss"; known: nodes, only',
+    "{ at: 1 s, degrade: { nodes: 1 } }":
       '25: faults.0.degrade: expected what becomes worse, one of "latency", "loss", "duplicate", "rate"',
-    ],
-    [
-      "{ at: 1 s, degrade: { nodes: 1, latency: 3 } }",
+    "{ at: 1 s, degrade: { nodes: 1, latency: 3 } }":
       '46: faults.0.degrade.latency: expected a factor such as "x10", found 3',
-    ],
-    [
-      "{ at: 1 s, degrade: { nodes: 1, latency: x0.5 } }",
+    "{ at: 1 s, degrade: { nodes: 1, latency: x0.5 } }":
       '46: faults.0.degrade.latency: expected a factor from x1 to x1000, found "x0.5"',
-    ],
-  ])("%s", (fault, message) => {
-    expect(refusal(faults(fault))).toBe(`scenarios/x.yaml:11:${message}`);
   });
 
   test("a node that is already down cannot go down at a fixed time, but can at a random one", () => {

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { NetworkSettings } from "../../src/scenario/network/settings.ts";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
 import fc, { cases } from "../property.ts";
+import { testRefusals } from "./refusals.ts";
 import { bothWays, parse, refusal } from "./support.ts";
 
 const path = "scenarios/n.graphml";
@@ -354,31 +355,19 @@ describe("mistakes", () => {
     );
   });
 
-  test.each([
-    [
-      ", propagation: 200 km",
+  testRefusals("scenarios/x.yaml:", (fields) => refused(graphml(node(1)), fields), {
+    ", propagation: 200 km":
       '4:54: network.sites.propagation: expected a speed with its unit such as "200 km/ms", found the unknown unit "km"; known: km/s, km/ms',
-    ],
-    [
-      ", propagation: 300 km/ms",
+    ", propagation: 300 km/ms":
       '4:54: network.sites.propagation: expected a speed from 1 km/s to that of light, 299.792458 km/ms, found "300 km/ms"',
-    ],
-    [
-      ", propagation: 0 km/s",
+    ", propagation: 0 km/s":
       '4:54: network.sites.propagation: expected a speed from 1 km/s to that of light, 299.792458 km/ms, found "0 km/s"',
-    ],
-    [
-      ", missing: [1]",
+    ", missing: [1]":
       '4:50: network.sites.missing: expected neighbours or a duration with its unit such as "5 ms", found a list',
-    ],
-    [", missing: 0 s", "4:50: network.sites.missing: expected a duration longer than 0 s"],
-    [", component: smallest", '4:52: network.sites.component: expected largest, found "smallest"'],
-    [
-      ", latency: 5 ms",
+    ", missing: 0 s": "4:50: network.sites.missing: expected a duration longer than 0 s",
+    ", component: smallest": '4:52: network.sites.component: expected largest, found "smallest"',
+    ", latency: 5 ms":
       '4:41: network.sites: unknown key "latency"; known: graphml, propagation, within, missing, rate, weightUnit, component',
-    ],
-  ])("%s", (fields, message) => {
-    expect(refused(graphml(node(1)), fields)).toBe(`scenarios/x.yaml:${message}`);
   });
 
   test("a missing file", () => {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { testRefusals } from "./refusals.ts";
 import { parse, refusal } from "./support.ts";
 
 /** Nodes 1 to 3 are eu in frankfurt, 4 to 6 us in dallas. */
@@ -34,30 +35,22 @@ describe("lists", () => {
     expect(listsOf(join)).toEqual(lists);
   });
 
-  test.each([
-    [
-      "{ lists: { eu: [1], usa: [4] } }",
+  testRefusals("scenarios/x.yaml:", (join) => refusal(scenario(join)), {
+    "{ lists: { eu: [1], usa: [4] } }":
       '5:34: cluster.join.lists.usa: no group or site is called "usa"; did you mean "us"?',
-    ],
-    ["{ lists: { eu: [1], 7: [4] } }", "5:32: cluster.join.lists.7: there is no node 7; ids are 1 to 6"],
-    ["{ lists: { eu: [1], 0: [4] } }", "5:32: cluster.join.lists.0: there is no node 0; ids are 1 to 6"],
-    ["{ lists: { all: [7] } }", "5:26: cluster.join.lists.all.0: there is no node 7; ids are 1 to 6"],
-    [
-      "{ lists: { all: [asia] } }",
+    "{ lists: { eu: [1], 7: [4] } }": "5:32: cluster.join.lists.7: there is no node 7; ids are 1 to 6",
+    "{ lists: { eu: [1], 0: [4] } }": "5:32: cluster.join.lists.0: there is no node 0; ids are 1 to 6",
+    "{ lists: { all: [7] } }": "5:26: cluster.join.lists.all.0: there is no node 7; ids are 1 to 6",
+    "{ lists: { all: [asia] } }":
       '5:26: cluster.join.lists.all.0: no group or site is called "asia"; known: all, eu, us, frankfurt, dallas',
-    ],
-    [
-      "{ lists: { eu: [1], frankfurt: [2] } }",
+    "{ lists: { eu: [1], frankfurt: [2] } }":
       '5:40: cluster.join.lists.frankfurt: node 1 has a list already, that of "eu"',
-    ],
-    ["{ lists: { eu: [1] } }", "5:18: cluster.join.lists: node 4 knows nobody, and nobody knows it"],
-    ["{ lists: { all: [1], 4: [] } }", "5:18: cluster.join.lists: node 4 knows nobody, and nobody knows it"],
-    ["{ lists: {} }", "5:18: cluster.join.lists: node 1 knows nobody, and nobody knows it"],
-    ["{ lists: [1] }", "5:18: cluster.join.lists: expected a mapping such as { eu: [1], 7: [3, 4] }, found a list"],
-    ["{ lists: { eu: 1 } }", "5:24: cluster.join.lists.eu: expected a list of nodes, found 1"],
-    ["{ lists: { all: [1] }, random: 3 }", '5:11: cluster.join: unknown key "lists"; known: random'],
-  ])("%s", (join, message) => {
-    expect(refusal(scenario(join))).toBe(`scenarios/x.yaml:${message}`);
+    "{ lists: { eu: [1] } }": "5:18: cluster.join.lists: node 4 knows nobody, and nobody knows it",
+    "{ lists: { all: [1], 4: [] } }": "5:18: cluster.join.lists: node 4 knows nobody, and nobody knows it",
+    "{ lists: {} }": "5:18: cluster.join.lists: node 1 knows nobody, and nobody knows it",
+    "{ lists: [1] }": "5:18: cluster.join.lists: expected a mapping such as { eu: [1], 7: [3, 4] }, found a list",
+    "{ lists: { eu: 1 } }": "5:24: cluster.join.lists.eu: expected a list of nodes, found 1",
+    "{ lists: { all: [1] }, random: 3 }": '5:11: cluster.join: unknown key "lists"; known: random',
   });
 
   test("one node can have an empty list", () => {
@@ -75,20 +68,16 @@ describe("a file", () => {
     expect(listsOf("{ file: join.csv }", files(csv))).toEqual([[1], [1], [6, 5], [4, 5, 6], [4, 5, 6], [4, 5, 6]]);
   });
 
-  test.each([
-    ["", "1:1: expected join lists, found an empty file"],
-    ["a,b\n", '1:1: expected the header "node,knows", found other text'],
-    [
-      "node,knows\n1,2,3\n",
+  testRefusals("scenarios/join.csv:", (text) => refusal(scenario("{ file: join.csv }"), { files: files(text) }), {
+    "": "1:1: expected join lists, found an empty file",
+    "a,b\n": '1:1: expected the header "node,knows", found other text',
+    "node,knows\n1,2,3\n":
       "2:5: expected 2 fields, one for each column, found 3; put a field that has a comma in it between quotation marks",
-    ],
-    ["node,knows\n1,7\n", "2:3: there is no node 7; ids are 1 to 6"],
-    ["node,knows\n\n9,1\n", "3:1: there is no node 9; ids are 1 to 6"],
-    ["node,knows\neuu,1\n", '2:1: no group or site is called "euu"; did you mean "eu"?'],
-    ["node,knows\n,1\n", '2:1: no group or site is called ""; known: all, eu, us, frankfurt, dallas'],
-    ["node,knows\neu,1\nfrankfurt,2\n", '3:1: node 1 has a list already, that of "eu"'],
-  ])("%j", (text, message) => {
-    expect(refusal(scenario("{ file: join.csv }"), { files: files(text) })).toBe(`scenarios/join.csv:${message}`);
+    "node,knows\n1,7\n": "2:3: there is no node 7; ids are 1 to 6",
+    "node,knows\n\n9,1\n": "3:1: there is no node 9; ids are 1 to 6",
+    "node,knows\neuu,1\n": '2:1: no group or site is called "euu"; did you mean "eu"?',
+    "node,knows\n,1\n": '2:1: no group or site is called ""; known: all, eu, us, frankfurt, dallas',
+    "node,knows\neu,1\nfrankfurt,2\n": '3:1: node 1 has a list already, that of "eu"',
   });
 
   test("a node that is missing in it, and a missing file", () => {

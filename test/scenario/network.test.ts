@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { testRefusals } from "./refusals.ts";
 import { errorOf, parse, refusal } from "./support.ts";
 
 const network = (text: string) => `name: x\nduration: 60 s\ncluster: { nodes: 3 }\nnetwork: ${text}\n`;
@@ -15,23 +16,17 @@ describe("sites", () => {
     expect(parse(sites(text)).network).toMatchObject({ sites: names, latency });
   });
 
-  test.each([
-    [
-      "5 ms",
+  testRefusals("scenarios/x.yaml:4:", (text) => refusal(sites(text)), {
+    "5 ms":
       '19: network.sites: expected { latency: 5 ms }, { rtt: matrix.csv }, { graphml: network.graphml } or { generate: ring, count: 9, latency: 5 ms }, found "5 ms"',
-    ],
-    ["{ names: [a] }", '19: network.sites: missing key "latency": expected a duration with its unit such as "60 s"'],
-    [
-      "{ latency: 5 ms, within: 1 ms }",
+    "{ names: [a] }": '19: network.sites: missing key "latency": expected a duration with its unit such as "60 s"',
+    "{ latency: 5 ms, within: 1 ms }":
       '44: network.sites.within: with one site there is one latency; write "latency" alone, or several "names"',
-    ],
-    ["{ latency: 5 ms, names: [a, b, a] }", '50: network.sites.names.2: duplicate site "a"'],
-    ["{ latency: 5 ms, names: [a, even] }", '43: network.sites.names: "even" is taken; choose another name'],
-    ["{ latency: 5 ms, names: [] }", "43: network.sites.names: expected a list of site names with at least 1, found 0"],
-    ["{ rtt: m.csv }", "26: cannot read scenarios/m.csv: no such file"],
-    ["{ rtt: 7 }", "26: network.sites.rtt: expected the path of a CSV file, found 7"],
-  ])("%s", (text, message) => {
-    expect(refusal(sites(text))).toBe(`scenarios/x.yaml:4:${message}`);
+    "{ latency: 5 ms, names: [a, b, a] }": '50: network.sites.names.2: duplicate site "a"',
+    "{ latency: 5 ms, names: [a, even] }": '43: network.sites.names: "even" is taken; choose another name',
+    "{ latency: 5 ms, names: [] }": "43: network.sites.names: expected a list of site names with at least 1, found 0",
+    "{ rtt: m.csv }": "26: cannot read scenarios/m.csv: no such file",
+    "{ rtt: 7 }": "26: network.sites.rtt: expected the path of a CSV file, found 7",
   });
 
   test("the path of a matrix is relative to the scenario", () => {
@@ -96,63 +91,39 @@ describe("other network settings", () => {
     });
   });
 
-  test.each([
-    [
-      "jitter: some",
+  testRefusals("scenarios/x.yaml:4:", (text) => refusal(network(`{ sites: { latency: 1 ms }, ${text} }`)), {
+    "jitter: some":
       '46: network.jitter: expected none or a mapping such as { kind: lognormal, sigma: 0.1 }, found "some"',
-    ],
-    ["jitter: { kind: lognormal }", '46: network.jitter: missing key "sigma": expected a number from 0 to 3'],
-    [
-      "jitter: { kind: lognormal, sigma: .inf }",
+    "jitter: { kind: lognormal }": '46: network.jitter: missing key "sigma": expected a number from 0 to 3',
+    "jitter: { kind: lognormal, sigma: .inf }":
       "72: network.jitter.sigma: expected a number from 0 to 3, found Infinity",
-    ],
-    [
-      "jitter: { kind: gauss, sigma: 1 }",
+    "jitter: { kind: gauss, sigma: 1 }":
       '46: network.jitter: expected a kind that is uniform, normal, lognormal, exponential, pareto or empirical, found "gauss"',
-    ],
-    [
-      "jitter: {}",
+    "jitter: {}":
       "46: network.jitter: expected a kind that is uniform, normal, lognormal, exponential, pareto or empirical, found nothing",
-    ],
-    ["jitter: { kind: normal }", '46: network.jitter: missing key "deviation": expected a percentage such as "10 %"'],
-    [
-      "jitter: { kind: normal, deviation: 60 % }",
+    "jitter: { kind: normal }": '46: network.jitter: missing key "deviation": expected a percentage such as "10 %"',
+    "jitter: { kind: normal, deviation: 60 % }":
       '73: network.jitter.deviation: expected at most 100 % less "least": most factors would be cut off',
-    ],
-    ["jitter: { kind: uniform, spread: 101 % }", '71: network.jitter.spread: expected at most 100 %, found "101 %"'],
-    ["jitter: { kind: pareto, shape: 1 }", "69: network.jitter.shape: expected a number from 1.5 to 100, found 1"],
-    ["jitter: { kind: empirical, file: no.csv }", "71: cannot read scenarios/no.csv: no such file"],
-    ["host: { up: 0 bit/s }", "50: network.host.up: expected a rate of at least 1 bit/s"],
-    [
-      "host: { up: 5 }",
+    "jitter: { kind: uniform, spread: 101 % }": '71: network.jitter.spread: expected at most 100 %, found "101 %"',
+    "jitter: { kind: pareto, shape: 1 }": "69: network.jitter.shape: expected a number from 1.5 to 100, found 1",
+    "jitter: { kind: empirical, file: no.csv }": "71: cannot read scenarios/no.csv: no such file",
+    "host: { up: 0 bit/s }": "50: network.host.up: expected a rate of at least 1 bit/s",
+    "host: { up: 5 }":
       '50: network.host.up: expected a rate with its unit such as "1 Gbit/s", or unlimited, found 5; did you mean "5 Mbit/s"?',
-    ],
-    ["transport: tcp", '49: network.transport: expected grpc, grpc-tls or none, found "tcp"'],
-    [
-      "transport: [grpc]",
+    "transport: tcp": '49: network.transport: expected grpc, grpc-tls or none, found "tcp"',
+    "transport: [grpc]":
       "49: network.transport: expected grpc, grpc-tls, none or { kind: grpc, compression: snappy }, found a list",
-    ],
-    [
-      "transport: { kind: none, compression: snappy }",
+    "transport: { kind: none, compression: snappy }":
       "76: network.transport.compression: expected none: without a transport there is nothing to compress",
-    ],
-    ["transport: { heartbeat: false }", '51: network.transport: unknown key "heartbeat"; did you mean "heartbeats"?'],
-    ["writeQuota: 0 B", '50: network.writeQuota: expected a size from 1 B to 67108864 B, found "0 B"'],
-    [
-      "keepalive: { heartbeat: 3 s, silence: 2 s }",
+    "transport: { heartbeat: false }": '51: network.transport: unknown key "heartbeat"; did you mean "heartbeats"?',
+    "writeQuota: 0 B": '50: network.writeQuota: expected a size from 1 B to 67108864 B, found "0 B"',
+    "keepalive: { heartbeat: 3 s, silence: 2 s }":
       '76: network.keepalive.silence: expected at least the interval of the heartbeat, found "2 s"',
-    ],
-    [
-      "keepalive: { heartbeat: 7 s }",
+    "keepalive: { heartbeat: 7 s }":
       '49: network.keepalive.silence: expected at least the interval of the heartbeat, found "6 s"',
-    ],
-    ["los: 1 %", '38: network: unknown key "los"; did you mean "loss"?'],
-    [
-      "bandwidth: 1 %",
+    "los: 1 %": '38: network: unknown key "los"; did you mean "loss"?',
+    "bandwidth: 1 %":
       '38: network: unknown key "bandwidth"; for each host, write "host: 10 Mbit/s"; between sites, a "rate" in "links"',
-    ],
-  ])("%s", (text, message) => {
-    expect(refusal(network(`{ sites: { latency: 1 ms }, ${text} }`))).toBe(`scenarios/x.yaml:4:${message}`);
   });
 });
 
@@ -197,19 +168,17 @@ describe("jitter", () => {
     expect(kept[250]).toEqual({ share: 0.25, factor: expect.closeTo(0.5, 12) });
   });
 
-  test.each([
-    ["", "1:1: expected measured latencies, found an empty file"],
-    ["x\n1\n", '1:1: expected the header "ms", "factor", "quantile,ms" or "quantile,factor", found other text'],
-    ["ms\n", "1:1: expected values below the header, found none"],
-    ["ms\n1\n-2\n", '3:1: expected a number that is not negative, found "-2"'],
-    ["ms\n1\nfast\n", '3:1: expected a number that is not negative, found "fast"'],
-    ["ms\n0\n0\n", "2:1: expected latencies that are not all 0"],
-    ["quantile,ms\n0.1,2\n1,3\n", "2:1: expected the quantile 0 first, found 0.1"],
-    ["quantile,ms\n0,2\n0.9,3\n", "3:1: expected the quantile 1 last, found 0.9"],
-    ["quantile,ms\n0,2\n0,3\n1,4\n", "3:1: expected quantiles in ascending order, found 0 after 0"],
-    ["quantile,ms\n0,2\n1,1\n", "3:3: expected at least the value before, 2, found 1"],
-    ["quantile,ms\n0\n1,1\n", "2:1: expected a quantile and its value"],
-  ])("measured: %j is refused", (csv, message) => {
-    expect(errorOf(() => empirical(csv)).message).toBe(`scenarios/m.csv:${message}`);
+  testRefusals("scenarios/m.csv:", (csv) => errorOf(() => empirical(csv)).message, {
+    "": "1:1: expected measured latencies, found an empty file",
+    "x\n1\n": '1:1: expected the header "ms", "factor", "quantile,ms" or "quantile,factor", found other text',
+    "ms\n": "1:1: expected values below the header, found none",
+    "ms\n1\n-2\n": '3:1: expected a number that is not negative, found "-2"',
+    "ms\n1\nfast\n": '3:1: expected a number that is not negative, found "fast"',
+    "ms\n0\n0\n": "2:1: expected latencies that are not all 0",
+    "quantile,ms\n0.1,2\n1,3\n": "2:1: expected the quantile 0 first, found 0.1",
+    "quantile,ms\n0,2\n0.9,3\n": "3:1: expected the quantile 1 last, found 0.9",
+    "quantile,ms\n0,2\n0,3\n1,4\n": "3:1: expected quantiles in ascending order, found 0 after 0",
+    "quantile,ms\n0,2\n1,1\n": "3:3: expected at least the value before, 2, found 1",
+    "quantile,ms\n0\n1,1\n": "2:1: expected a quantile and its value",
   });
 });

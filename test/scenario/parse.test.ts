@@ -4,6 +4,7 @@ import { backgrounds, releases } from "../../src/gossip/releases/versions.ts";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
 import { scenarioSchema } from "../../src/scenario/schema.ts";
 import fc, { cases } from "../property.ts";
+import { testRefusals } from "./refusals.ts";
 import { base, parse, refusal, resolvedValues } from "./support.ts";
 
 /** What a transport is when only its kind is written. */
@@ -225,61 +226,45 @@ test("a minimal scenario", () => {
 });
 
 describe("each field", () => {
-  test.each([
+  testRefusals("scenarios/x.yaml:10:", (text) => refusal(`${base}${text}\n`), {
     // The text is line 10, after the base scenario. The message begins with the column.
-    ["nam: x", '1: unknown key "nam"; did you mean "name"?'],
-    ["name: y", '1: duplicate key "name"; the first is on line 1'],
-    [
-      "weather: x",
+    "nam: x": '1: unknown key "nam"; did you mean "name"?',
+    "name: y": '1: duplicate key "name"; the first is on line 1',
+    "weather: x":
       '1: unknown key "weather"; known: version, name, extends, description, assumed, seed, seeds, duration, warmup, stop, maxEvents, cluster, network, host, protocol, workload, faults, measure, expect, baseline, scorecard, charts, sweep, explore, tune',
-    ],
-    [
-      "host: { __proto__: x }",
+    "host: { __proto__: x }":
       '9: host: unknown key "__proto__"; known: processing, processor, cores, order, callbacks, receiverFirst, refusedSends, persistAddresses',
-    ],
-    ["description: 7", "14: description: expected text, found 7"],
-    ["seed: 1.5", "7: seed: expected a whole number from 0 to 4294967295, found 1.5"],
-    ["seed: -1", "7: seed: expected a whole number from 0 to 4294967295, found -1"],
-    ["seeds: 0", "8: seeds: expected a whole number from 1 to 100000, found 0"],
-    ["seeds: []", "8: seeds: expected a list of seeds with at least 1, found 0"],
-    ["seeds: [1, x]", '12: seeds.1: expected a whole number from 0 to 4294967295, found "x"'],
-    ["seeds: x", '8: seeds: expected a number of seeds or a list of them, found "x"'],
-    ["stop: { when: never }", '15: stop.when: expected membership, found "never"'],
-    ["stop: { settle: 5 s }", '7: stop: missing key "when": expected membership'],
-    ["host: 5", '7: host: expected a mapping with keys such as "processing", found 5'],
-    ["host: []", '7: host: expected a mapping with keys such as "processing", found a list'],
-    [
-      "host: { processing: { message: 30 } }",
+    "description: 7": "14: description: expected text, found 7",
+    "seed: 1.5": "7: seed: expected a whole number from 0 to 4294967295, found 1.5",
+    "seed: -1": "7: seed: expected a whole number from 0 to 4294967295, found -1",
+    "seeds: 0": "8: seeds: expected a whole number from 1 to 100000, found 0",
+    "seeds: []": "8: seeds: expected a list of seeds with at least 1, found 0",
+    "seeds: [1, x]": '12: seeds.1: expected a whole number from 0 to 4294967295, found "x"',
+    "seeds: x": '8: seeds: expected a number of seeds or a list of them, found "x"',
+    "stop: { when: never }": '15: stop.when: expected membership, found "never"',
+    "stop: { settle: 5 s }": '7: stop: missing key "when": expected membership',
+    "host: 5": '7: host: expected a mapping with keys such as "processing", found 5',
+    "host: []": '7: host: expected a mapping with keys such as "processing", found a list',
+    "host: { processing: { message: 30 } }":
       '32: host.processing.message: expected a duration with its unit such as "60 s", found 30; did you mean "30 ms" or "30 s"?',
-    ],
-    ["host: { receiverFirst: 101 % }", '24: host.receiverFirst: expected at most 100 %, found "101 %"'],
-    ["protocol: { maxHops: 0 }", "22: protocol.maxHops: expected a whole number from 1 to 100, found 0"],
-    ["protocol: { startMarkers: yes }", '27: protocol.startMarkers: expected true or false, found "yes"'],
-    [
-      "protocol: { preset: cockroach-3 }",
+    "host: { receiverFirst: 101 % }": '24: host.receiverFirst: expected at most 100 %, found "101 %"',
+    "protocol: { maxHops: 0 }": "22: protocol.maxHops: expected a whole number from 1 to 100, found 0",
+    "protocol: { startMarkers: yes }": '27: protocol.startMarkers: expected true or false, found "yes"',
+    "protocol: { preset: cockroach-3 }":
       '21: protocol.preset: expected a release such as cockroach-25.4, found "cockroach-3"; did you mean cockroach-2.1, which stands for 2.1?',
-    ],
-    ["protocol: { stallInterval: 0 }", "28: protocol.stallInterval: expected a duration longer than 0 s"],
-    ["protocol: { clientsInterval: 0 s }", "30: protocol.clientsInterval: expected a duration longer than 0 s, or off"],
-    [
-      "protocol: { clientsInterval: false }",
+    "protocol: { stallInterval: 0 }": "28: protocol.stallInterval: expected a duration longer than 0 s",
+    "protocol: { clientsInterval: 0 s }": "30: protocol.clientsInterval: expected a duration longer than 0 s, or off",
+    "protocol: { clientsInterval: false }":
       '30: protocol.clientsInterval: expected a duration with its unit such as "60 s", or off, found false',
-    ],
-    ["protocol: { jitter: }", '21: protocol.jitter: expected a percentage such as "10 %", found nothing'],
-    ["workload: { use: x }", "11: workload: expected a list of what is published, found a mapping"],
-    [
-      "workload: [7]",
+    "protocol: { jitter: }": '21: protocol.jitter: expected a percentage such as "10 %", found nothing',
+    "workload: { use: x }": "11: workload: expected a list of what is published, found a mapping",
+    "workload: [7]":
       "12: workload.0: expected a mapping with the key use, key, infos, replay, module or appKeys, found 7",
-    ],
-    [
-      "faults: [{ at: 1 s }]",
+    "faults: [{ at: 1 s }]":
       "10: faults.0: expected a mapping with the key partition, heal, crash, powerOff, stop, upgrade, pause, slow, clock, churn, replay, degrade or linkDown, found none of them",
-    ],
-    ["faults: [{ at: 1 s, crsh: 3 }]", '21: faults.0: unknown key "crsh"; did you mean "crash"?'],
-    ["faults: [{ at: 1 s, crash: 3, for: 3 s }]", '31: faults.0: unknown key "for"; did you mean "restart"?'],
-    ["measure: { bin: 0 s }", "17: measure.bin: expected a duration longer than 0 s, or auto"],
-  ])("%s", (text, message) => {
-    expect(refusal(`${base}${text}\n`)).toBe(`scenarios/x.yaml:10:${message}`);
+    "faults: [{ at: 1 s, crsh: 3 }]": '21: faults.0: unknown key "crsh"; did you mean "crash"?',
+    "faults: [{ at: 1 s, crash: 3, for: 3 s }]": '31: faults.0: unknown key "for"; did you mean "restart"?',
+    "measure: { bin: 0 s }": "17: measure.bin: expected a duration longer than 0 s, or auto",
   });
 
   test.each(["Thirteen", "a b", "../x", "-x", '""', "ä", "7"])("%s is not a valid name", (name) => {
@@ -330,31 +315,19 @@ describe("each field", () => {
 });
 
 describe("contradictions between fields", () => {
-  test.each([
-    ["seed: 1\nseeds: 3", '11:8: seeds: expected either "seed" or "seeds", found both'],
-    ["seeds: [4, 5, 4]", "10:15: seeds.2: duplicate seed 4"],
-    [
-      "stop: { when: membership, settle: 61 s }",
+  testRefusals("scenarios/x.yaml:", (text) => refusal(`${base}${text}\n`), {
+    "seed: 1\nseeds: 3": '11:8: seeds: expected either "seed" or "seeds", found both',
+    "seeds: [4, 5, 4]": "10:15: seeds.2: duplicate seed 4",
+    "stop: { when: membership, settle: 61 s }":
       '10:35: stop.settle: expected at most the duration of the run, "60 s", found "61 s"',
-    ],
-    [
-      "measure: { settle: 2 min }",
+    "measure: { settle: 2 min }":
       '10:20: measure.settle: expected at most the duration of the run, "60 s", found "2 min"',
-    ],
-    [
-      "measure: { bin: 1 us }",
+    "measure: { bin: 1 us }":
       "10:17: measure.bin: the run has 60,000,000 bins of this width, at most 100,000 are allowed",
-    ],
-    [
-      "protocol: { resend: replace, highWaterStamps: delta }",
+    "protocol: { resend: replace, highWaterStamps: delta }":
       '10:47: protocol.highWaterStamps: "delta" needs "resend: ratchet": differences say nothing to a peer that replaces what it knew',
-    ],
-    [
-      "protocol: { preset: cockroach-2.0, highWaterStamps: delta }",
+    "protocol: { preset: cockroach-2.0, highWaterStamps: delta }":
       '10:53: protocol.highWaterStamps: "delta" needs "resend: ratchet": differences say nothing to a peer that replaces what it knew, which cockroach-2.0 does',
-    ],
-  ])("%s", (text, message) => {
-    expect(refusal(`${base}${text}\n`)).toBe(`scenarios/x.yaml:${message}`);
   });
 
   test("defaults can exceed a short run", () => {
