@@ -2,12 +2,8 @@ import { expect, test } from "vitest";
 import { assert, assertDefined, InvariantError, notNull } from "../../src/kernel/assert.ts";
 
 test("what must hold or exist does, or ends in an InvariantError", () => {
-  expect([assertDefined(0), assertDefined(null), notNull(false), notNull(undefined)]).toEqual([
-    0,
-    null,
-    false,
-    undefined,
-  ]);
+  expect([0, null].map((value) => assertDefined(value))).toEqual([0, null]);
+  expect([false, undefined].map((value) => notNull(value))).toEqual([false, undefined]);
   assert(true, "never seen");
   expect(() => assertDefined(undefined)).toThrow(InvariantError);
   expect(() => notNull(null)).toThrow(InvariantError);

@@ -6,16 +6,16 @@ import fc from "../property.ts";
 
 const draw = (random: Random, count: number) => Array.from({ length: count }, () => random.uniform());
 
+/** Of outcomes that are expected a thousand times each. */
+function chiSquared(outcomes: readonly unknown[]): number {
+  const groups = Map.groupBy(outcomes, (outcome) => outcome).values();
+  return groups.reduce((sum, { length }) => sum + (length - 1000) ** 2 / 1000, 0);
+}
+
 describe("streams", () => {
   test("the same label gives the same numbers on every machine", () => {
     expect(draw(new Random("seed 1"), 3)).toEqual(draw(new Random("seed 1"), 3));
-    expect(draw(new Random("seed 1"), 3)).toMatchInlineSnapshot(`
-      [
-        0.3193540598731488,
-        0.34508761297911406,
-        0.4924480984918773,
-      ]
-    `);
+    expect(draw(new Random("seed 1"), 3)).toEqual([0.3193540598731488, 0.34508761297911406, 0.4924480984918773]);
   });
 
   test("the numbers are those of the seedrandom library", async () => {
@@ -49,22 +49,18 @@ describe("streams", () => {
 
 describe("numbers", () => {
   test("uniform numbers fill ten bins evenly", () => {
-    const boxes = new Array<number>(10).fill(0);
-    for (const number of draw(new Random("boxes"), 10_000)) boxes[Math.floor(number * 10)]!++;
+    const bins = draw(new Random("boxes"), 10_000).map((number) => Math.floor(number * 10));
+    expect(new Set(bins)).toEqual(new Set(Array(10).keys()));
     // Chi squared with 9 degrees of freedom: 27.9 is passed once in a thousand.
-    expect(boxes.reduce((sum, count) => sum + (count - 1000) ** 2 / 1000, 0)).toBeLessThan(27.9);
+    expect(chiSquared(bins)).toBeLessThan(27.9);
   });
 
   test("below() draws all integers below the bound equally often, and no others", () => {
     const random = new Random("below");
-    const counts = new Map<number, number>();
-    for (let i = 0; i < 7000; i++) {
-      const number = random.below(7);
-      counts.set(number, (counts.get(number) ?? 0) + 1);
-    }
-    expect([...counts.keys()].sort()).toEqual([0, 1, 2, 3, 4, 5, 6]);
+    const numbers = Array.from({ length: 7000 }, () => random.below(7));
+    expect(new Set(numbers)).toEqual(new Set([0, 1, 2, 3, 4, 5, 6]));
     // Chi squared with 6 degrees of freedom: 22.5 is passed once in a thousand.
-    expect([...counts.values()].reduce((sum, count) => sum + (count - 1000) ** 2 / 1000, 0)).toBeLessThan(22.5);
+    expect(chiSquared(numbers)).toBeLessThan(22.5);
   });
 
   test.each([0, -1, 1.5, Number.NaN])("below(%d) is refused", (bound) => {
@@ -88,13 +84,9 @@ describe("sample", () => {
 
   test("all ordered pairs are equally likely", () => {
     const random = new Random("pairs");
-    const counts = new Map<string, number>();
-    for (let i = 0; i < 12_000; i++) {
-      const pair = random.sample([1, 2, 3, 4], 2).join();
-      counts.set(pair, (counts.get(pair) ?? 0) + 1);
-    }
-    expect(counts.size).toBe(12);
+    const pairs = Array.from({ length: 12_000 }, () => random.sample([1, 2, 3, 4], 2).join());
+    expect(new Set(pairs).size).toBe(12);
     // Chi squared with 11 degrees of freedom: 31.3 is passed once in a thousand.
-    expect([...counts.values()].reduce((sum, count) => sum + (count - 1000) ** 2 / 1000, 0)).toBeLessThan(31.3);
+    expect(chiSquared(pairs)).toBeLessThan(31.3);
   });
 });

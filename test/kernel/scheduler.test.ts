@@ -106,17 +106,12 @@ describe("time", () => {
     expect(() => new Scheduler().schedule(delay, () => {})).toThrow(InvariantError);
   });
 
-  test("a time in the past is refused", () => {
+  test("a time in the past is refused, for an event and for run()", () => {
     const scheduler = new Scheduler();
     scheduler.run(10);
     expect(() => scheduler.scheduleAt(9, () => {})).toThrow(InvariantError);
-    scheduler.scheduleAt(10, () => {});
-  });
-
-  test("run() does not go back in time", () => {
-    const scheduler = new Scheduler();
-    scheduler.run(10);
     expect(() => scheduler.run(9)).toThrow(InvariantError);
+    scheduler.scheduleAt(10, () => {});
   });
 
   test("run() includes events at the end time, and leaves the clock there", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { hour, microsecond, millisecond, minute, second } from "../../src/kernel/time.ts";
+import { hour, microsecond, millisecond, minute, roundUp, second } from "../../src/kernel/time.ts";
 import {
   formatBytes,
   formatCount,
@@ -22,6 +22,8 @@ import {
 import fc from "../property.ts";
 
 describe("parsing", () => {
+  const noDuration = 'expected a duration with its unit such as "60 s"';
+
   test.each([
     [parseOffset, "-250 ms", -250_000_000],
     [parseOffset, "250 ms", 250_000_000],
@@ -104,31 +106,23 @@ describe("parsing", () => {
   });
 
   test.each([
-    [
-      parseDuration,
-      "60",
-      'expected a duration with its unit such as "60 s", found "60"; did you mean "60 ms" or "60 s"?',
-    ],
+    [parseDuration, "60", `${noDuration}, found "60"; did you mean "60 ms" or "60 s"?`],
     [parseFactor, "10", 'expected a factor such as "x10", found "10"; did you mean "x10"?'],
     [parsePpm, "5 %", 'expected a ratio such as "50 ppm", found the unknown unit "%"; known: ppm'],
     [parseOffset, "5", 'expected a duration with its unit such as "-250 ms", found "5"; did you mean "5 ms" or "5 s"?'],
     [parseShareRate, "-5 %/s", 'expected a rate such as "5 %/min", found the negative "-5 %/s"'],
-    [parseDuration, "", 'expected a duration with its unit such as "60 s", found ""'],
-    [parseDuration, "soon", 'expected a duration with its unit such as "60 s", found "soon"'],
-    [parseDuration, "1 s\n2 s", 'expected a duration with its unit such as "60 s", found "1 s\\n2 s"'],
-    [
-      parseDuration,
-      "3 parsec",
-      'expected a duration with its unit such as "60 s", found the unknown unit "parsec"; known: ns, us, µs, ms, s, min, h, d',
-    ],
-    [parseDuration, "x".repeat(40), `expected a duration with its unit such as "60 s", found "${"x".repeat(40)}"`],
-    [parseDuration, "x".repeat(41), `expected a duration with its unit such as "60 s", found "${"x".repeat(40)}…"`],
+    [parseDuration, "", `${noDuration}, found ""`],
+    [parseDuration, "soon", `${noDuration}, found "soon"`],
+    [parseDuration, "1 s\n2 s", `${noDuration}, found "1 s\\n2 s"`],
+    [parseDuration, "3 parsec", `${noDuration}, found the unknown unit "parsec"; known: ns, us, µs, ms, s, min, h, d`],
+    [parseDuration, "x".repeat(40), `${noDuration}, found "${"x".repeat(40)}"`],
+    [parseDuration, "x".repeat(41), `${noDuration}, found "${"x".repeat(40)}…"`],
     [parseDuration, "60 sec", 'there is no unit "sec"; did you mean "60 s"?'],
     [parseDuration, "1 MS", 'there is no unit "MS"; did you mean "1 ms"?'],
     [parseDuration, "5 m", 'there is no unit "m"; did you mean "5 min"?'],
     [parseDuration, "10 msec", 'there is no unit "msec"; did you mean "10 ms"?'],
     [parseDuration, "2 hours", 'there is no unit "hours"; did you mean "2 h"?'],
-    [parseDuration, "-1 s", 'expected a duration with its unit such as "60 s", found the negative "-1 s"'],
+    [parseDuration, "-1 s", `${noDuration}, found the negative "-1 s"`],
     [parseDuration, "1e400 s", '"1e400 s" is too large'],
     [parseDuration, "200 d", '"200 d" is too long: at most 104 d'],
     [parseSize, "64", 'expected a size with its unit such as "64 KiB", found "64"; did you mean "64 B"?'],
@@ -139,7 +133,7 @@ describe("parsing", () => {
     [parseRate, "1 gb/s", 'there is no unit "gb/s"; did you mean "1 Gbit/s"?'],
     [parseRate, "100 mbps", 'there is no unit "mbps"; did you mean "100 Mbit/s"?'],
     [parseRate, "5 MBits/s", 'there is no unit "MBits/s"; did you mean "5 Mbit/s"?'],
-    [parseDuration, "-5", 'expected a duration with its unit such as "60 s", found "-5"'],
+    [parseDuration, "-5", `${noDuration}, found "-5"`],
     [parseRate, "10 MBps", 'there is no unit "MBps"; did you mean "10 MB/s" or "10 MiB/s"?'],
     [parseFraction, "0.1", 'expected a percentage such as "10 %", found "0.1"; did you mean "10 %"?'],
     [parseFraction, "1", 'expected a percentage such as "10 %", found "1"; did you mean "1 %" or "100 %"?'],
@@ -236,4 +230,8 @@ describe("formatting", () => {
       }),
     );
   });
+});
+
+test("rounding up leaves a multiple of the step as it is", () => {
+  expect([0, 1, 9, 10, 11].map((time) => roundUp(time, 10))).toEqual([0, 10, 10, 10, 20]);
 });

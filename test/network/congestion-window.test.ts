@@ -11,6 +11,9 @@ const segment = 1500;
 
 /** What happens after how many round trips; `send`: so many segments more, or more than may leave. */
 type Event = readonly ["lost" | "timedOut", number] | readonly ["send", number, number?];
+const lostAt = (trips: number): Event => ["lost", trips];
+const timeoutAt = (trips: number): Event => ["timedOut", trips];
+const sendAt = (trips: number, segments?: number): Event => ["send", trips, segments];
 
 /** How many segments leave in each of the first round trips, when these things happen after so many of them. There is always more to send than may leave. */
 function flights(count: number, events: readonly Event[], first = 10_000): number[] {
@@ -62,7 +65,7 @@ test("doubles until the first loss", () => {
 
 test("shrinks to 0.7 for a loss, and then grows by about a segment a round trip", () => {
   // 40 + 0.4 (t - 3.1 s)³ rises by 11.6 segments a second at first.
-  expect(flights(7, [["lost", 2.5]])).toEqual([10, 20, 40, 28, 28, 29, 30]);
+  expect(flights(7, [lostAt(2.5)])).toEqual([10, 20, 40, 28, 28, 29, 30]);
 });
 
 test("CUBIC is back at the old window after K seconds, and as far above it after 2 K as it was below (RFC 9438 4.2)", () => {
@@ -75,44 +78,30 @@ test("CUBIC is back at the old window after K seconds, and as far above it after
 });
 
 test("shrinks once for all losses among what is in flight, and again for those after it", () => {
-  const lossesAt = (...trips: number[]) => trips.map((trip): Event => ["lost", trip]);
-  expect(flights(7, lossesAt(2.5, 2.6))).toEqual(flights(7, lossesAt(2.5)));
-  expect(flights(6, lossesAt(2.5, 3.6))).toEqual([10, 20, 40, 28, 19, 19]);
+  expect(flights(7, [lostAt(2.5), lostAt(2.6)])).toEqual(flights(7, [lostAt(2.5)]));
+  expect(flights(6, [lostAt(2.5), lostAt(3.6)])).toEqual([10, 20, 40, 28, 19, 19]);
 });
 
 test("starts again with one segment after a timeout, and doubles up to 0.7 of what it was", () => {
-  const events: Event[] = [
-    ["timedOut", 3.5],
-    ["send", 3.6],
-  ];
-  expect(flights(10, events, 70)).toEqual([10, 20, 40, 1, 2, 4, 8, 16, 32, 56]);
+  expect(flights(10, [timeoutAt(3.5), sendAt(3.6)], 70)).toEqual([10, 20, 40, 1, 2, 4, 8, 16, 32, 56]);
 });
 
 test("grows by what arrives after a timeout although it was taken for lost", () => {
-  expect(flights(6, [["timedOut", 2.5]])).toEqual([10, 20, 40, 28, 29, 30]);
+  expect(flights(6, [timeoutAt(2.5)])).toEqual([10, 20, 40, 28, 29, 30]);
 });
 
 test("a loss that is noticed after a timeout, among what was in flight then, changes nothing", () => {
-  const events: Event[] = [
-    ["timedOut", 1.5],
-    ["lost", 1.6],
-    ["send", 1.7],
-  ];
-  expect(flights(6, events, 12)).toEqual([10, 2, 3, 6, 12, 14]);
+  expect(flights(6, [timeoutAt(1.5), lostAt(1.6), sendAt(1.7)], 12)).toEqual([10, 2, 3, 6, 12, 14]);
 });
 
 test("does not grow while at most half of it is used", () => {
-  expect(flights(4, [["send", 1.5]], 5)).toEqual([5, 10, 20, 40]);
-  expect(flights(4, [["send", 1.5]], 6)).toEqual([6, 16, 32, 64]);
+  expect(flights(4, [sendAt(1.5)], 5)).toEqual([5, 10, 20, 40]);
+  expect(flights(4, [sendAt(1.5)], 6)).toEqual([6, 16, 32, 64]);
 });
 
 test("starts again with the initial window after a pause, and doubles up to three quarters of what it was", () => {
-  const events: Event[] = [
-    ["lost", 2.5],
-    ["send", 60],
-  ];
   // 900 segments end just below the plateau of 40, so slow start goes on to 29 instead of 28.
-  expect(flights(63, events, 900).slice(60)).toEqual([10, 20, 29]);
+  expect(flights(63, [lostAt(2.5), sendAt(60)], 900).slice(60)).toEqual([10, 20, 29]);
 });
 
 test.each([
@@ -123,15 +112,10 @@ test.each([
   [20, 10],
 ])("is after a pause until trip %i %i segments: it halves for each timeout that has passed", (trips, size) => {
   // The last of 70 segments leave in trip 2, and a timeout takes three.
-  expect(flights(trips + 1, [["send", trips]], 70)).toEqual([10, 20, 40, ...new Array(trips - 3).fill(0), size]);
+  expect(flights(trips + 1, [sendAt(trips)], 70)).toEqual([10, 20, 40, ...new Array(trips - 3).fill(0), size]);
 });
 
 test("grows as long as some of its largest flight are not acknowledged", () => {
-  const events: Event[] = [
-    ["send", 0.5, 4],
-    ["send", 1.1, 1],
-    ["send", 1.8],
-  ];
   // 10 segments at first, and 9 more for those that are acknowledged by then.
-  expect(flights(2, events, 5)).toEqual([9, 19]);
+  expect(flights(2, [sendAt(0.5, 4), sendAt(1.1, 1), sendAt(1.8)], 5)).toEqual([9, 19]);
 });

@@ -3,7 +3,6 @@ import { Random } from "../../src/kernel/random.ts";
 import { directRoute, Links, type SiteLink } from "../../src/network/fabric/links.ts";
 import type { Jitter } from "../../src/network/fabric/topology.ts";
 import { between, incidentTo, type LinkSelector } from "../../src/network/rules/link-selector.ts";
-import type { Rule } from "../../src/network/rules/rules.ts";
 import { overheadOf } from "../../src/network/tcp/overhead.ts";
 import { millisecond, NetworkWorld, second, type WorldOptions } from "./support.ts";
 
@@ -142,11 +141,8 @@ describe("a path over several links", () => {
   test("combines the losses of its links, or the default where none is set", () => {
     const link = (from: number, to: number, loss: number | null) => ({ from, to, latency: 1, rate: unlimited, loss });
     const links = [link(0, 1, 0.1), link(1, 2, 0.2), link(2, 3, null)];
-    const made = new Links({
-      links,
-      route: (from, to) => links.map((_, index) => index).filter((index) => index >= from && index < to),
-      loss: 0.05,
-    });
+    const route = (from: number, to: number) => [0, 1, 2].slice(from, to);
+    const made = new Links({ links, route, loss: 0.05 });
     expect(made.loss(0, 1)).toBe(0.1);
     expect(made.loss(0, 2)).toBeCloseTo(1 - 0.9 * 0.8, 12);
     expect(made.loss(1, 3)).toBe(0.2);
@@ -184,19 +180,22 @@ describe("a path over several links", () => {
 });
 
 describe("write quota", () => {
-  test("includes data that is waiting for a slow link", () => {
-    const world = row([8 * megabit], { writeQuota: 2500 });
+  test.each([
+    ["its host's queue", () => new NetworkWorld({ up: 8 * megabit, writeQuota: 2500 })],
+    ["a slow link", () => row([8 * megabit], { writeQuota: 2500 })],
+  ])("includes data that waits for %s, and the stream signals when there is room again", (_, create) => {
+    const world = create();
     const { stream } = world.dial(1, 2);
     const taken: boolean[] = [];
     for (let i = 0; i < 4; i++) {
       taken.push(stream.writable);
       stream.send(i, 1000);
     }
+    // 1,000 bytes take 1 ms: after the second has left there are 2,000.
     expect(taken).toEqual([true, true, true, false]);
-    const free: number[] = [];
-    stream.whenWritable(() => free.push(world.scheduler.now / millisecond));
+    const waits = world.waitsForRoom(stream);
     world.pass(second);
-    expect(free).toEqual([2]);
+    expect(waits).toEqual([2 * millisecond]);
     expect(stream.writable).toBe(true);
   });
 
@@ -206,13 +205,10 @@ describe("write quota", () => {
     stream.send("a", 1000);
     stream.send("b", 1000);
     expect(stream.writable).toBe(false);
-    let free = Number.NaN;
-    stream.whenWritable(() => {
-      free = world.scheduler.now;
-    });
+    const waits = world.waitsForRoom(stream);
     world.pass(second);
     // The first one is over the second link at 0.1 + 10 + 1 ms.
-    expect(free).toBe(11_100_000);
+    expect(waits).toEqual([11_100_000]);
   });
 
   test("of 0 lets one message through at a time", () => {
@@ -246,21 +242,19 @@ describe("rules that affect packets", () => {
     const thin = rules.add(incidentTo([2]), { delay: 2, rate: 8 * megabit });
     const thinner = rules.add(between([2], [1], false), { rate: 4 * megabit });
     const { stream } = world.dial(1, 2);
-    const send = (what: string) => () => stream.send(what, 1000);
-    const begin = (rule: Rule) => () => rule.begin();
-    world.at(second, begin(slow));
-    world.at(second, send("slow"));
-    world.at(2 * second, begin(thin));
-    world.at(2 * second, send("both"));
-    world.at(3 * second, begin(thinner));
-    world.at(3 * second, () => {
-      for (let i = 0; i < 10; i++) send(`all ${i}`)();
-    });
-    world.at(4 * second, () => {
-      for (const rule of [slow, thin, thinner]) rule.end();
-    });
-    world.at(4 * second, send("none"));
-    world.pass(5 * second);
+    world.pass(second);
+    slow.begin();
+    stream.send("slow", 1000);
+    world.pass(second);
+    thin.begin();
+    stream.send("both", 1000);
+    world.pass(second);
+    thinner.begin();
+    for (let i = 0; i < 10; i++) stream.send(`all ${i}`, 1000);
+    world.pass(second);
+    for (const rule of [slow, thin, thinner]) rule.end();
+    stream.send("none", 1000);
+    world.pass(second);
     const at = (what: string) => (world.accepted[0]!.at(what) % second) / millisecond;
     expect([at("slow"), at("both"), at("none")]).toEqual([30, 61, 10]);
     // One after the other at 4 Mbit/s, and the last one's time at 8 Mbit/s.
@@ -339,10 +333,7 @@ describe("rules that affect packets", () => {
       stream.send("second", 1);
     });
     world.pass(second);
-    expect(world.accepted[0]!.heard).toEqual([
-      { what: "first", time: 300 * millisecond },
-      { what: "second", time: 300 * millisecond },
-    ]);
+    expect(world.accepted[0]!.heard).toEqual(["first", "second"].map((what) => ({ what, time: 300 * millisecond })));
   });
 });
 

@@ -30,10 +30,7 @@ function delays(loss: number, count: number): { delays: number[]; sentAgain: num
   for (let i = 0; i < count; i++) world.at(i * 600 * second, () => near.stream.send(i, 100));
   world.pass(count * 600 * second);
   const { heard } = world.accepted[0]!;
-  return {
-    delays: heard.map(({ time }, i) => time - i * 600 * second),
-    sentAgain: world.retransmissions.length,
-  };
+  return { delays: heard.map(({ time }, i) => time - i * 600 * second), sentAgain: world.retransmissions.length };
 }
 
 /** Two connected hosts, and a rule, yet to begin, that loses all that one of them sends. */
@@ -73,11 +70,8 @@ describe("a single segment", () => {
     // Geometric series over n ≥ 1 of p^n (1 - p), times 2^(n - 1) and its square.
     const mean = (loss * (1 - loss)) / (1 - 2 * loss);
     const square = (loss * (1 - loss)) / (1 - 4 * loss);
-    expectMean(
-      found.map((delay) => (delay - latency) / timeout),
-      mean,
-      Math.sqrt(square - mean * mean),
-    );
+    const timeouts = found.map((delay) => (delay - latency) / timeout);
+    expectMean(timeouts, mean, Math.sqrt(square - mean * mean));
   });
 
   test("waits at most two minutes between two attempts", () => {
@@ -117,30 +111,29 @@ describe("segments after a lost one", () => {
     throw new Error("no seed loses just the first message");
   }
 
-  test("trigger a fast retransmission if there are three, and all wait for it", () => {
-    const { heard, sentAgain } = firstLost((world, stream) => {
+  /** So many messages follow the lost one, a millisecond apart, after a pause of so many milliseconds. */
+  function followedBy(count: number, pause = 0) {
+    return firstLost((world, stream) => {
       stream.send("first", 100);
-      for (let i = 1; i <= 4; i++) world.at(i * millisecond, () => stream.send(i, 99));
+      for (let i = 1; i <= count; i++) world.at((pause + i) * millisecond, () => stream.send(i, 99));
     });
+  }
+
+  test("trigger a fast retransmission if there are three, and all wait for it", () => {
+    const { heard, sentAgain } = followedBy(4);
     // The third comes at 13 ms, the sender hears of it at 23 ms, and the segment is there at 33 ms.
     expect(sentAgain).toBe(23 * millisecond);
     expect(heard).toEqual(["first", "1", "2", "3", "4"].map((what) => ({ what, time: 33 * millisecond })));
   });
 
   test.each([1, 2])("reveal it after a round trip and a quarter if there are %i", (count) => {
-    const { heard, sentAgain } = firstLost((world, stream) => {
-      stream.send("first", 100);
-      for (let i = 1; i <= count; i++) world.at(i * millisecond, () => stream.send(i, 99));
-    });
+    const { heard, sentAgain } = followedBy(count);
     expect(sentAgain).toBe(25 * millisecond);
     expect(heard.map(({ time }) => time)).toEqual(new Array(count + 1).fill(35 * millisecond));
   });
 
   test("do not delay the timeout if they arrive just before it", () => {
-    const { sentAgain } = firstLost((world, stream) => {
-      stream.send("first", 100);
-      for (let i = 1; i <= 4; i++) world.at((215 + i) * millisecond, () => stream.send(i, 99));
-    });
+    const { sentAgain } = followedBy(4, 215);
     // The sender would hear of the first one at 236 ms.
     expect(sentAgain).toBe(233.75 * millisecond);
   });
@@ -170,10 +163,8 @@ describe("segments after a lost one", () => {
     world.at(2 * second + outage * millisecond, () => storm.end());
     world.at(3 * second, () => near.stream.send("long", 5 * 1500));
     world.pass(2 * second);
-    expect([far.at("b") - 2 * second, far.at("long") - 3 * second]).toEqual([
-      repaired * millisecond,
-      later * millisecond,
-    ]);
+    expect(far.at("b") - 2 * second).toBe(repaired * millisecond);
+    expect(far.at("long") - 3 * second).toBe(later * millisecond);
   });
 
   test("are lost with it if the sender dies before it is sent again", () => {
@@ -249,7 +240,7 @@ describe("no loss", () => {
 
 describe("handshakes", () => {
   test("a lost SYN is sent again after 1 s, then after 1 s more", { tags: "slow" }, () => {
-    const times = new Map<number, number>();
+    const times = new Set<number>();
     for (let seed = 0; seed < 2000; seed++) {
       const world = lossy(0.3, 0, { random: new Random(`syn ${seed}`), transport: "grpc" });
       const near = world.dial(1, 2);
@@ -257,12 +248,9 @@ describe("handshakes", () => {
       world.pass(5 * second);
       const again = world.control.filter(({ component, from }) => component === "retransmitted" && from === 1);
       if (again.length > 0 && again[0]!.time !== second) continue;
-      const opened = near.at("opened");
-      times.set(opened, (times.get(opened) ?? 0) + 1);
+      times.add(near.at("opened"));
     }
-    expect(times.get(40 * millisecond)).toBeGreaterThan(0);
-    expect(times.get(1040 * millisecond)).toBeGreaterThan(0);
-    expect(times.get(2040 * millisecond)).toBeGreaterThan(0);
+    for (const time of [40, 1040, 2040]) expect(times).toContain(time * millisecond);
   });
 
   test("a connection that loses everything times out, as in a partition", () => {
@@ -349,9 +337,8 @@ describe("bytes", () => {
     // All that is sent takes the link its 1.5 ms, also what is sent again, which is p / (1 - p) of the rest.
     const again = world.bytes("retransmitted") / 1500;
     expect(world.accepted[0]!.at(String(count - 1))).toBeGreaterThanOrEqual(1.5 * millisecond * (count + again));
-    expect(Math.abs(again / count - loss / (1 - loss))).toBeLessThan(
-      (5 * Math.sqrt(loss)) / (1 - loss) / Math.sqrt(count),
-    );
+    const deviation = Math.sqrt(loss) / (1 - loss);
+    expect(Math.abs(again / count - loss / (1 - loss))).toBeLessThan((5 * deviation) / Math.sqrt(count));
   });
 });
 

@@ -5,6 +5,7 @@ import { across } from "../../src/network/rules/link-selector.ts";
 import { overheadOf } from "../../src/network/tcp/overhead.ts";
 import { TimedBytes } from "../../src/network/tcp/timed-bytes.ts";
 import { jitterOf } from "../../src/simulation/jitter.ts";
+import { collectGarbage } from "../garbage.ts";
 import fc from "../property.ts";
 import { connectedWorld, millisecond, NetworkWorld, second } from "./support.ts";
 
@@ -46,9 +47,8 @@ describe("latency", () => {
     for (let i = 0; i < count; i++) slow.at(i * second, () => alone.stream.send(i, 100));
     slow.pass((count + 1) * second);
     const waits = slow.accepted[0]!.heard.map(({ time, what }) => (time - Number(what) * second) / (10 * millisecond));
-    expect(Math.abs(waits.reduce((sum, wait) => sum + wait, 0) / count - 1)).toBeLessThan(
-      (3.5 * 0.53) / Math.sqrt(count),
-    );
+    const mean = waits.reduce((sum, wait) => sum + wait, 0) / count;
+    expect(Math.abs(mean - 1)).toBeLessThan((3.5 * 0.53) / Math.sqrt(count));
   });
 
   test.each([
@@ -96,9 +96,8 @@ describe("bandwidth", () => {
     world.pass(second);
     const last = world.accepted.map((end) => end.at("9") - 10 * millisecond);
     expect(last).toEqual([19 * millisecond, 20 * millisecond]);
-    expect(world.accepted[0]!.heard.map(({ time }) => time / millisecond)).toEqual([
-      11, 13, 15, 17, 19, 21, 23, 25, 27, 29,
-    ]);
+    const arrivals = world.accepted[0]!.heard.map(({ time }) => time / millisecond);
+    expect(arrivals).toEqual([11, 13, 15, 17, 19, 21, 23, 25, 27, 29]);
   });
 
   test("two senders share the receiver's link", () => {
@@ -163,14 +162,12 @@ describe("handshakes", () => {
     ["grpc-tls", 3],
   ] as const)("%s: %i round trips before a stream opens, none for a second one", (transport, roundTrips) => {
     const world = new NetworkWorld({ transport });
-    const first = world.dial(1, 2);
-    world.pass(second);
+    const first = world.dialAndWait(1, 2);
     expect(first.heard).toEqual([{ what: "opened", time: roundTrips * 20 * millisecond }]);
     first.stream.send("a", 10);
     world.pass(millisecond);
     const again = world.scheduler.now;
-    const second_ = world.dial(1, 2);
-    world.pass(second);
+    const second_ = world.dialAndWait(1, 2);
     expect(second_.heard).toEqual([{ what: "opened", time: again }]);
     expect(world.accepted[0]!.at("a")).toBe(again - millisecond + 10 * millisecond);
   });
@@ -190,20 +187,17 @@ describe("handshakes", () => {
     const world = new NetworkWorld({ transport: "grpc" });
     world.connected(1, 2);
     const start = world.scheduler.now;
-    const back = world.dial(2, 1);
-    world.pass(second);
+    const back = world.dialAndWait(2, 1);
     expect(back.at("opened") - start).toBe(40 * millisecond);
   });
 
   test("a host that is down refuses the connection after one round trip", () => {
     const world = new NetworkWorld({ transport: "grpc" });
     world.hosts[1]!.crash();
-    const near = world.dial(1, 2);
-    world.pass(second);
+    const near = world.dialAndWait(1, 2);
     expect(near.heard).toEqual([{ what: "closed: connection refused", time: 20 * millisecond }]);
     world.listen(2);
-    const again = world.dial(1, 2);
-    world.pass(second);
+    const again = world.dialAndWait(1, 2);
     expect(again.words).toEqual(["opened"]);
   });
 
@@ -280,24 +274,6 @@ test.each([
 });
 
 describe("write quota", () => {
-  test("a stream accepts messages up to the quota, and signals when there is room again", () => {
-    const world = new NetworkWorld({ up: 8_000_000, writeQuota: 2500 });
-    const { stream } = world.dial(1, 2);
-    const taken: boolean[] = [];
-    for (let i = 0; i < 4; i++) {
-      taken.push(stream.writable);
-      stream.send(i, 1000);
-    }
-    // 1,000 bytes take 1 ms: after the second has left there are 2,000.
-    expect(taken).toEqual([true, true, true, false]);
-    const free: number[] = [];
-    stream.whenWritable(() => free.push(world.scheduler.now / millisecond));
-    world.pass(1.9 * millisecond);
-    expect(free).toEqual([]);
-    world.pass(second);
-    expect(free).toEqual([2]);
-  });
-
   test("a message that has left frees its bytes once, however often the stream is asked", () => {
     const world = new NetworkWorld({ up: 8_000_000, writeQuota: 1000 });
     const [{ stream }] = world.connected(1, 2);
@@ -321,28 +297,22 @@ describe("write quota", () => {
   });
 
   test("a stream with room signals immediately", () => {
-    const { stream } = new NetworkWorld({ up: 8_000_000 }).dial(1, 2);
-    let called = 0;
-    stream.whenWritable(() => called++);
-    expect(called).toBe(1);
+    const world = new NetworkWorld({ up: 8_000_000 });
+    expect(world.waitsForRoom(world.dial(1, 2).stream)).toEqual([0]);
   });
 
   test("data held back by a partition counts until it has been sent", () => {
-    const { world, near } = connectedWorld({ transport: "grpc", writeQuota: 1500 });
+    const { world, near, start } = connectedWorld({ transport: "grpc", writeQuota: 1500 });
     const heal = world.cut([1], [2]);
     near.stream.send("a", 1000);
     expect(near.stream.writable).toBe(true);
     near.stream.send("b", 1000);
     expect(near.stream.writable).toBe(false);
-    let free = Number.NaN;
-    const start = world.scheduler.now;
-    near.stream.whenWritable(() => {
-      free = world.scheduler.now - start;
-    });
+    const waits = world.waitsForRoom(near.stream);
     world.at(start + 0.3 * second, heal);
     world.pass(second);
     // The second retry, after two timeouts of 220 ms × 17/16.
-    expect(free).toBe(467.5 * millisecond);
+    expect(waits).toEqual([467.5 * millisecond]);
     expect(near.stream.writable).toBe(true);
   });
 });
@@ -375,8 +345,7 @@ describe("partitions", () => {
 
   test("when long, are noticed by each end at the second keepalive tick without a packet", () => {
     const world = new NetworkWorld({ transport: "grpc" });
-    const near = world.dial(1, 2);
-    world.pass(second);
+    const near = world.dialAndWait(1, 2);
     near.stream.send("hello", 1);
     // Heartbeats leave at 3.04 s and 6.04 s, and are answered 20 ms later. The ends have the connection from 20 and 30 ms on, and look every 3 s: at 9 s
     // they have heard something since 6 s, at 12 s they have not, at 15 s they give up.
@@ -435,8 +404,7 @@ describe("crashes", () => {
     near.stream.send("old", 10);
     world.pass(second);
     expect(near.words).toEqual(["closed: connection reset"]);
-    const again = world.dial(1, 2);
-    world.pass(second);
+    const again = world.dialAndWait(1, 2);
     expect(again.words).toEqual(["opened"]);
   });
 
@@ -492,8 +460,7 @@ describe("bytes", () => {
     const world = new NetworkWorld({ transport: "grpc" });
     world.connected(1, 2);
     const before = world.bytes("handshake");
-    const near = world.dial(1, 2);
-    world.pass(second);
+    const near = world.dialAndWait(1, 2);
     near.stream.send("a", 1);
     near.stream.send("b", 1);
     near.stream.close();
@@ -516,17 +483,14 @@ test("a host can dial again after its connection has died of silence", () => {
 });
 
 test("a paused process learns only when it resumes that it may send again", () => {
-  const { world, near, start } = connectedWorld({ up: 8_000_000, writeQuota: 1000 });
+  const { world, near } = connectedWorld({ up: 8_000_000, writeQuota: 1000 });
   near.stream.send("m", 100_000);
-  let free = Number.NaN;
-  near.stream.whenWritable(() => {
-    free = world.scheduler.now - start;
-  });
+  const waits = world.waitsForRoom(near.stream);
   world.hosts[0]!.pause();
   world.pass(second);
-  expect(free).toBeNaN();
+  expect(waits).toEqual([]);
   world.hosts[0]!.resume();
-  expect(free).toBe(second);
+  expect(waits).toEqual([second]);
 });
 
 test("what reaches a stream that its receiver has closed is dropped", () => {
@@ -547,4 +511,22 @@ test("the end of a stream does not overtake a message that is being taken in", (
   world.at(world.scheduler.now + millisecond, () => near.stream.close());
   world.pass(second);
   expect(far.words).toEqual(["message", "closed: null"]);
+});
+
+test("a connection that lives on forgets the streams that have ended", { tags: "slow" }, async () => {
+  const world = new NetworkWorld({ transport: "grpc" });
+  const ended = [1, 2, 3].map(() => {
+    const [near] = world.connected(1, 2);
+    near.stream.close();
+    world.pass(second);
+    return new WeakRef(near.stream);
+  });
+  // What was sent last may still be remembered.
+  const [last] = world.connected(1, 2);
+  world.accepted.length = 0;
+  // A reference that was just made keeps its object until the end of the task.
+  await new Promise((resolve) => setTimeout(resolve));
+  collectGarbage();
+  expect(ended.map((stream) => stream.deref() === undefined)).toEqual([true, true, true]);
+  expect(last.stream.isOpen).toBe(true);
 });

@@ -61,8 +61,7 @@ describe("bytes counted for each transport", () => {
 
   test("opening a connection takes SYN and its answer, then the preface, and a call that is the first heartbeat", () => {
     const world = new NetworkWorld({ transport: "grpc" });
-    world.dial(1, 2);
-    world.pass(second);
+    world.dialAndWait(1, 2);
     const [settings, call, heartbeat] = [24 + 9, 9 + 100, 80];
     expect(world.bytes("handshake", 1)).toBe(60 + settings + call + heartbeat);
     expect(world.bytes("handshake", 2)).toBe(60 + settings + heartbeat);
@@ -81,7 +80,8 @@ describe("bytes counted for each transport", () => {
 describe("gRPC's framed snappy", () => {
   const noise = (length: number) => Uint8Array.from({ length }, (_, i) => (i * i * 7919 + (i >> 3) * 104_729) >>> 3);
 
-  test("adds 18 bytes to data that shrinks by less than an eighth", () => {
+  test("adds 18 bytes to data that shrinks by less than an eighth, and nothing to no data", () => {
+    expect(framedSnappyLength(new Uint8Array(0))).toBe(0);
     expect(framedSnappyLength(Uint8Array.of(1))).toBe(19);
     // A block of distinct bytes takes a length, a tag and itself.
     expect(framedSnappyLength(Uint8Array.from({ length: 56 }, (_, i) => i))).toBe(18 + 56);
@@ -116,10 +116,6 @@ describe("gRPC's framed snappy", () => {
     expect(least).toBeLessThanOrEqual(Math.floor((64 + at) / 8) + 2);
   });
 
-  test("no bytes stay none", () => {
-    expect(framedSnappyLength(new Uint8Array(0))).toBe(0);
-  });
-
   test("compresses chunks of 65,536 bytes independently", () => {
     const chunk = new Uint8Array(65_536);
     const one = framedSnappyLength(chunk) - 10;
@@ -131,8 +127,7 @@ describe("gRPC's framed snappy", () => {
 
   test("the network carries compressed sizes, and reports the savings", () => {
     const world = new NetworkWorld({ transport: "grpc", up: 8_000_000 });
-    const near = world.dial(1, 2);
-    world.pass(second);
+    const near = world.dialAndWait(1, 2);
     near.stream.send("a", 100, 40);
     near.stream.send("b", 10, 40);
     world.pass(second);

@@ -133,10 +133,16 @@ export class NetworkWorld {
     return end;
   }
 
+  /** Dials, and lets a second pass. */
+  dialAndWait(from: number, to: number): End {
+    const end = this.dial(from, to);
+    this.pass(second);
+    return end;
+  }
+
   /** A stream over which both ends have spoken. */
   connected(from: number, to: number): [End, End] {
-    const near = this.dial(from, to);
-    this.pass(second);
+    const near = this.dialAndWait(from, to);
     near.stream.send("hello", 1);
     this.pass(second);
     const far = this.accepted.at(-1)!;
@@ -150,6 +156,14 @@ export class NetworkWorld {
     this.dial(1, to).stream.send("m", bytes);
     this.pass(second);
     return this.accepted[0]!.at("m");
+  }
+
+  /** Waits for room in the stream. The list gets the time from now until each signal. */
+  waitsForRoom(stream: StreamEnd): number[] {
+    const start = this.scheduler.now;
+    const waits: number[] = [];
+    stream.whenWritable(() => waits.push(this.scheduler.now - start));
+    return waits;
   }
 
   /** What has been sent again. */

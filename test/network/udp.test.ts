@@ -163,8 +163,7 @@ describe("a plain TCP connection", () => {
   test("is refused by a host that is down", () => {
     const world = plain();
     world.hosts[1]!.crash();
-    const near = world.dial(1, 2);
-    world.pass(second);
+    const near = world.dialAndWait(1, 2);
     expect(near.words).toEqual(["closed: connection refused"]);
   });
 

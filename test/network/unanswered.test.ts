@@ -31,8 +31,7 @@ test.each([
 ])("the kernel of a paused process completes TCP's handshake, but not gRPC's (plain: %s)", (isPlain, words) => {
   const world = new NetworkWorld({ transport: "grpc", isPlain });
   world.hosts[1]!.pause();
-  const near = world.dial(1, 2);
-  world.pass(second);
+  const near = world.dialAndWait(1, 2);
   expect([near.words, world.accepted]).toEqual([words, []]);
   world.hosts[1]!.resume();
   world.pass(second);
