@@ -10,19 +10,11 @@ const fail = (error: unknown) => {
 
 test.each(["resolve", "reject"] as const)("after %s, a latch's chains end as those of a Promise", async (settle) => {
   const latch = new Latch<number>(() => {});
-  const chains = (start: PromiseLike<number>) =>
-    Promise.allSettled([
-      start.then(),
-      start.then((n) => n + 1),
-      start.then(fail),
-      start.then(null, String),
-      start
-        .then(
-          () => start,
-          () => start,
-        )
-        .then((n) => [n]),
-    ]);
+  const chains = (start: PromiseLike<number>) => {
+    const again = () => start;
+    const simple = [start.then(), start.then((n) => n + 1), start.then(fail), start.then(null, String)];
+    return Promise.allSettled([...simple, start.then(again, again).then((n) => [n])]);
+  };
   const early = chains(latch);
   latch[settle](1);
   latch.resolve(2);
@@ -34,14 +26,10 @@ test("listeners are called and removed as in an EventEmitter", () => {
   const [listeners, emitter] = [new Listeners({ unhandled: fail, awaited() {} }), new EventEmitter()];
   const calls: string[] = [];
   const [a, b, c, unknown] = [..."abcd"].map((name) => () => calls.push(name));
-  for (const [listener, method] of [
-    [a, "on"],
-    [b, "once"],
-    [a, "on"],
-    [c, "on"],
-  ] as const) {
-    listeners.on("join", listener!, method);
-    emitter[method]("join", listener!);
+  for (const listener of [a!, b!, a!, c!]) {
+    const method = listener === b ? "once" : "on";
+    listeners.on("join", listener, method);
+    emitter[method]("join", listener);
   }
   for (const listener of [a!, unknown!]) {
     listeners.remove("join", listener);

@@ -43,11 +43,8 @@ test.each([
 });
 
 test("a download that takes longer than five seconds loses no write", { tags: "slow" }, () => {
-  const { read, stoppedAfter } = script(
-    write,
-    { faults: [{ at: "9 s", degrade: { nodes: [3], rate: "2 Mbit/s" } }] },
-    2,
-  );
+  const faults = [{ at: "9 s", degrade: { nodes: [3], rate: "2 Mbit/s" } }];
+  const { read, stoppedAfter } = script(write, { faults }, 2);
   expect(read).toEqual(["new", "new"]);
   expect(stoppedAfter[0]).toBeGreaterThan(8);
 });
@@ -61,24 +58,19 @@ test.each<[string, App]>([
 
 test("the application ends with the call of stop, although the node still joins", () => {
   const heard: string[] = [];
-  let stopped!: GossipNode;
-  script(
-    (node, host) => {
-      write(node);
-      stopped = node;
-      node.on("join", () => heard.push("join"));
-      node.subscribe("large", () => heard.push("value"));
-      host.after("1 s", () => heard.push("timer"));
-      node.ready().then(
-        () => heard.push("ready"),
-        () => {
-          heard.push("rejected");
-          expect(() => write(stopped)).toThrow("the node has stopped");
-        },
-      );
-    },
-    cutOffFor("3.5 s"),
-    1,
-  );
+  const act: App = (node, host) => {
+    write(node);
+    node.on("join", () => heard.push("join"));
+    node.subscribe("large", () => heard.push("value"));
+    host.after("1 s", () => heard.push("timer"));
+    node.ready().then(
+      () => heard.push("ready"),
+      () => {
+        heard.push("rejected");
+        expect(() => write(node)).toThrow("the node has stopped");
+      },
+    );
+  };
+  script(act, cutOffFor("3.5 s"), 1);
   expect(heard).toEqual(["rejected"]);
 });

@@ -179,10 +179,8 @@ describe("introductions", () => {
     expect(introductions.doubt() !== null).toBe(isShared);
     // Asking again changes nothing.
     if (isShared) introductions.reached("seed");
-    expect(JSON.parse(introductions.introduction())).toMatchObject({
-      isWaiting: passed.length > 0,
-      waitingNodes: passed,
-    });
+    const passedOn = JSON.parse(introductions.introduction());
+    expect(passedOn).toMatchObject({ isWaiting: passed.length > 0, waitingNodes: passed });
   });
 
   test("a seed's doubt is shared, but not passed on while another seed has none", () => {
@@ -211,17 +209,12 @@ test("a simulated node that reaches only its full seed is ready once that has ta
   expect([sizeAt(2), nodes.get(2)!.getInfo("links")]).toEqual([8, 1]);
 });
 
-test.each([{}, { persistAddresses: true }])(
-  "with the host %j, a simulated first node reads its cluster's values after a restart",
-  (host) => {
-    const read: unknown[] = [];
-    watch(
-      { duration: "14 s", cluster: { nodes: 2 }, host, faults: [{ at: "8 s", crash: 1, restart: "100 ms" }] },
-      (node) => {
-        if (node.id === 2) node.addInfo("limit", 10);
-        else node.ready().then(() => void read.push(node.getInfo("limit")));
-      },
-    );
-    expect(read).toEqual([undefined, 10]);
-  },
-);
+test.each([{}, { persistAddresses: true }])("with %j, a restarted first node reads the cluster's values", (host) => {
+  const read: unknown[] = [];
+  const faults = [{ at: "8 s", crash: 1, restart: "100 ms" }];
+  watch({ duration: "14 s", cluster: { nodes: 2 }, host, faults }, (node) => {
+    if (node.id === 2) node.addInfo("limit", 10);
+    else node.ready().then(() => void read.push(node.getInfo("limit")));
+  });
+  expect(read).toEqual([undefined, 10]);
+});

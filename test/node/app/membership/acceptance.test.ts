@@ -9,12 +9,8 @@ function setUp(nodeId = 1) {
   rig.replica.write(memberKey(1), text("record"), 0);
   Object.assign(rig.platform, { gossip: { store: rig.platform.gossip.store, nodeId, policyName: null } });
   const acceptance = new Acceptance(rig);
-  return {
-    rig,
-    acceptance,
-    accepted,
-    callsAfter: (seconds: number) => rig.wait(seconds) ?? accepted.mock.calls.length,
-  };
+  const callsAfter = (seconds: number) => rig.wait(seconds) ?? accepted.mock.calls.length;
+  return { rig, acceptance, accepted, callsAfter };
 }
 
 test("a node with an id is accepted by a server's second message", () => {
@@ -43,17 +39,14 @@ test.each([
   ["forwarded", addressOf(2), 0, [2]],
   ["forwarded", null, 1, []],
   ["reset", addressOf(2), 1, []],
-] as const)(
-  "after %s at %s, a lone node is accepted %i times, and redials %j in 2 s",
-  (code, dialled, calls, redials) => {
-    const { rig, acceptance, accepted, callsAfter } = setUp();
-    rig.roster.remove(2, "left");
-    acceptance.closed(rig.link(0, { dialled, since: -1 }), code);
-    acceptance.wait(accepted);
-    expect([callsAfter(1.9), rig.dialled]).toEqual([calls, []]);
-    expect([callsAfter(0.1), rig.dialled]).toEqual([calls, redials]);
-  },
-);
+] as const)("after %s at %s, a lone node is accepted %i times, and redials %j", (code, dialled, calls, redials) => {
+  const { rig, acceptance, accepted, callsAfter } = setUp();
+  rig.roster.remove(2, "left");
+  acceptance.closed(rig.link(0, { dialled, since: -1 }), code);
+  acceptance.wait(accepted);
+  expect([callsAfter(1.9), rig.dialled]).toEqual([calls, []]);
+  expect([callsAfter(0.1), rig.dialled]).toEqual([calls, redials]);
+});
 
 test.each(["it has a link", "a policy dials"])("a forwarded node does not return if %s", (why) => {
   const { rig, acceptance } = setUp();

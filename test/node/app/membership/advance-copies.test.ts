@@ -12,9 +12,9 @@ test("a copy is reported and passed on once, but not stored or sent back", () =>
   const [copies, from, other] = [new AdvanceCopies(rig, arrived), rig.link(2), rig.link(3)];
   for (const time of [5, 5, 4]) copies.received(copyAt(time), from);
   rig.wait(0);
-  expect([arrived, other.sendInAdvance, from.sendInAdvance].map((fn) => vi.mocked(fn).mock.calls.length)).toEqual([
-    1, 1, 0,
-  ]);
+  expect(arrived).toHaveBeenCalledOnce();
+  expect(other.sendInAdvance).toHaveBeenCalledOnce();
+  expect(from.sendInAdvance).not.toHaveBeenCalled();
   expect([rig.replica.known(memberKey(2))?.value.time, rig.replica.keys("")]).toEqual([5, []]);
   expect([4, 5, 6].map((time) => copies.settle(copyAt(time)))).toEqual(["outdated", "announced", "new"]);
   expect(rig.replica.ahead.size).toBe(0);
@@ -23,9 +23,8 @@ test("a copy is reported and passed on once, but not stored or sent back", () =>
 test("only membership is urgent", () => {
   const copies = new AdvanceCopies(new Rig(), () => {});
   const urgent = ["sentinel", "node:2", "gossip-member:2", "gossip-suspect:2", "gossip-roll-call"];
-  expect([...urgent, "k", "gossip-checkpoint:1:1"].filter((key) => copies.isUrgent(copyAt(1, key).record))).toEqual(
-    urgent,
-  );
+  const keys = [...urgent, "k", "gossip-checkpoint:1:1"];
+  expect(keys.filter((key) => copies.isUrgent(copyAt(1, key).record))).toEqual(urgent);
 });
 
 test("the copies of former members are dropped", () => {
@@ -38,9 +37,8 @@ test("the copies of former members are dropped", () => {
 
 test("an oversized record cannot bypass the pacing", () => {
   const [copies, key] = [new AdvanceCopies(new Rig(), () => {}), memberKey(2)];
-  expect(
-    [900, 1025].map((size) => copies.isUrgent(info({ key, value: madeAt(key, "v".repeat(size), 1) }).record)),
-  ).toEqual([true, false]);
+  const recordOf = (size: number) => info({ key, value: madeAt(key, "v".repeat(size), 1) }).record;
+  expect([900, 1025].map((size) => copies.isUrgent(recordOf(size)))).toEqual([true, false]);
 });
 
 test("a copy that is replaced before its turn is not reported", () => {

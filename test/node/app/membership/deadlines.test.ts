@@ -5,8 +5,8 @@ import { Rig } from "../rig.ts";
 
 function setUp(firstTick = second) {
   const rig = new Rig();
-  const missed: number[][] = [];
-  const deadlines = new Deadlines(rig, (id) => missed.push([id, rig.now / second - 100]));
+  const missed: string[] = [];
+  const deadlines = new Deadlines(rig, (id) => missed.push(`${id} at ${rig.now / second - 100} s`));
   rig.timers.every(second, () => deadlines.tick(), firstTick);
   return { rig, missed, deadlines };
 }
@@ -18,17 +18,14 @@ test("the earliest deadline of each member counts, unless it is cleared", () => 
   deadlines.set(4, second);
   deadlines.clear(4);
   rig.wait(10);
-  expect(missed).toEqual([
-    [3, 2],
-    [2, 5],
-  ]);
+  expect(missed).toEqual(["3 at 2 s", "2 at 5 s"]);
 });
 
 test("after a pause of 4 s, members get 8 s", () => {
   const { rig, missed, deadlines } = setUp(4 * second);
   deadlines.set(2, 5 * second);
   rig.wait(20);
-  expect(missed).toEqual([[2, 12]]);
+  expect(missed).toEqual(["2 at 12 s"]);
 });
 
 test("extensions shorten no deadline, and add a failure timeout at most", () => {
@@ -39,7 +36,7 @@ test("extensions shorten no deadline, and add a failure timeout at most", () => 
     rig.wait(4);
   }
   rig.wait(20);
-  expect(missed.map(([, at]) => at)).toEqual([14, 17, 30]);
+  expect(missed).toEqual(["2 at 14 s", "10 at 17 s", "30 at 30 s"]);
 });
 
 test("an extension leaves out the deadlines that had passed by its given time", () => {
@@ -49,10 +46,7 @@ test("an extension leaves out the deadlines that had passed by its given time", 
   rig.wait(4.5);
   deadlines.extend(5 * second, rig.now - 1.5 * second);
   rig.wait(20);
-  expect(missed).toEqual([
-    [2, 5],
-    [4, 9.5],
-  ]);
+  expect(missed).toEqual(["2 at 5 s", "4 at 9.5 s"]);
 });
 
 test("a deadline counts as set since a time only while it is pending", () => {

@@ -5,6 +5,9 @@ import { timingOf } from "../../../../src/node/app/platform.ts";
 import { addressOf, second } from "../../../gossip/support.ts";
 import { empty, Rig } from "../rig.ts";
 
+const twentyIds = Array.from({ length: 20 }, (_, at) => at + 2);
+const withTwentyChildren = () => new Rig().withMembers(Object.fromEntries(twentyIds.map((id) => [id, 1])));
+
 function setUp() {
   const [rig, done] = [new Rig().withMembers({ 2: 1, 3: 2 }), vi.fn()];
   rig.replica.write(memberKey(1), empty, second);
@@ -70,9 +73,8 @@ test("a transfer extends the wait to five minutes", () => {
 });
 
 test("a node that everybody refuses dials eight members and eight join addresses", () => {
-  const ids = Array.from({ length: 20 }, (_, at) => at + 2);
-  const [rig, done, dial] = [new Rig().withMembers(Object.fromEntries(ids.map((id) => [id, 1]))), vi.fn(), vi.fn()];
-  Object.assign(rig.platform, { dial, join: ids.map(addressOf) });
+  const [rig, done, dial] = [withTwentyChildren(), vi.fn(), vi.fn()];
+  Object.assign(rig.platform, { dial, join: twentyIds.map(addressOf) });
   // Neither a caller without an id nor the node itself can take over.
   for (const id of [0, 1]) rig.link(id);
   handOver(rig, done);
@@ -81,10 +83,9 @@ test("a node that everybody refuses dials eight members and eight join addresses
 });
 
 test("members that have said goodbye use up none of the eight dials", () => {
-  const ids = Array.from({ length: 20 }, (_, at) => at + 2);
-  const rig = new Rig().withMembers(Object.fromEntries(ids.map((id) => [id, 1])));
+  const rig = withTwentyChildren();
   handOver(rig, () => {});
-  for (const id of ids) if (id !== 7) rig.replica.remove(memberKey(id));
+  for (const id of twentyIds) if (id !== 7) rig.replica.remove(memberKey(id));
   expect(rig.wait(1) ?? rig.dialled).toEqual([7]);
 });
 
@@ -103,29 +104,23 @@ test("a link to a neighbour that leaves too does not end the wait for the join l
   expect([1, 0.1].map((seconds) => rig.wait(seconds) ?? done.mock.calls.length)).toEqual([0, 1]);
 });
 
-test.each([false, true])(
-  "behind a silent parent, the dials double each second (unsent parts: %s)",
-  (isTransferring) => {
-    const rig = new Rig().withMembers(Object.fromEntries(Array.from({ length: 20 }, (_, at) => [at + 2, 1])));
-    rig.link(2, { isTransferring });
-    handOver(rig, () => {});
-    expect([0.9, 1, 1, 1, 1].map((seconds) => rig.wait(seconds) ?? rig.dialled.length)).toEqual([0, 1, 3, 7, 8]);
-    expect(rig.dialled).not.toContain(2);
-  },
-);
+test.each([false, true])("behind a silent parent, dials double each second (unsent: %s)", (isTransferring) => {
+  const rig = withTwentyChildren();
+  rig.link(2, { isTransferring });
+  handOver(rig, () => {});
+  expect([0.9, 1, 1, 1, 1].map((seconds) => rig.wait(seconds) ?? rig.dialled.length)).toEqual([0, 1, 3, 7, 8]);
+  expect(rig.dialled).not.toContain(2);
+});
 
-test.each([[[addressOf(2)]], [[]]])(
-  "a node waits for a restarted caller whose record is still to come (join: %j)",
-  (join) => {
-    const [rig, done] = [new Rig(), vi.fn()];
-    // A connected peer is not dialled again.
-    Object.assign(rig.platform, { join, dial() {} });
-    rig.receive(memberKey(2), empty);
-    rig.replica.write(memberKey(1), empty, second);
-    const link = rig.link(2, { confirmed: 0 });
-    handOver(rig, done);
-    expect(rig.wait(0.5) ?? done.mock.calls).toEqual([]);
-    link.confirmed = rig.platform.gossip.store.highWater.get(1);
-    expect(rig.wait(0.02) ?? done).toHaveBeenCalledOnce();
-  },
-);
+test.each([[[addressOf(2)]], [[]]])("a node waits for a restarted caller with no record yet (join: %j)", (join) => {
+  const [rig, done] = [new Rig(), vi.fn()];
+  // A connected peer is not dialled again.
+  Object.assign(rig.platform, { join, dial() {} });
+  rig.receive(memberKey(2), empty);
+  rig.replica.write(memberKey(1), empty, second);
+  const link = rig.link(2, { confirmed: 0 });
+  handOver(rig, done);
+  expect(rig.wait(0.5) ?? done.mock.calls).toEqual([]);
+  link.confirmed = rig.platform.gossip.store.highWater.get(1);
+  expect(rig.wait(0.02) ?? done).toHaveBeenCalledOnce();
+});

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { memberKey } from "../../../../src/node/app/keys.ts";
 import { IdGuard } from "../../../../src/node/app/membership/id-guard.ts";
 import { addressOf } from "../../../gossip/support.ts";
@@ -26,33 +26,23 @@ test.each([false, true])("a challenged id becomes free, unless its owner answers
 });
 
 test.each([
-  [50, true],
-  [150, false],
-])("of two running nodes the later stops: rival started at %i s", (start, expected) => {
-  const { guard, stops, rivalRenews } = setUp({ startedAt: unixTimeAt(start) });
-  for (let times = 0; times < 3; times++) guard.contest(rivalRenews);
-  expect(stops).toEqual([expected]);
-});
-
-test.each([
-  [50, 0],
-  [150, 2],
-])("only the node that stays replaces its rival's descriptor: rival started at %i s", (start, expected) => {
-  const { rig, guard, rivalRenews } = setUp({ startedAt: unixTimeAt(start) });
-  let described = 0;
-  rig.platform.describe = () => void described++;
+  [50, true, 0],
+  [150, false, 2],
+])("beside a rival from %i s, the node stops (%s), and describes itself %i times", (start, isLater, descriptions) => {
+  const { rig, guard, stops, rivalRenews } = setUp({ startedAt: unixTimeAt(start) });
+  const describe = vi.spyOn(rig.platform, "describe");
   for (let times = 0; times < 2; times++) guard.contest(rivalRenews);
-  expect(described).toBe(expected);
+  // Only the node that stays replaces its rival's descriptor.
+  expect(describe).toHaveBeenCalledTimes(descriptions);
+  guard.contest(rivalRenews);
+  expect(stops).toEqual([isLater]);
 });
 
 test("an owner that nobody misses for two failure timeouts is alive", () => {
   const { rig, guard, stops } = setUp();
-  const states = [0, 24, 0.1].map((seconds) => rig.wait(seconds) ?? [guard.isFree(false), stops.length]);
-  expect(states).toEqual([
-    [false, 0],
-    [false, 0],
-    [false, 1],
-  ]);
+  expect([0, 24].map((seconds) => rig.wait(seconds) ?? guard.isFree(false))).toEqual([false, false]);
+  expect(stops).toEqual([]);
+  expect([rig.wait(0.1) ?? guard.isFree(false), stops.length]).toEqual([false, 1]);
 });
 
 test.each(["a neighbour", "a node of CockroachDB"])("%s with the same id is a collision at once", (owner) => {

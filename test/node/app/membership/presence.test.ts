@@ -71,19 +71,16 @@ test.each([
   [2, 3, 3],
   [2, 2, 2],
   [3, 3, 2],
-])(
-  "a child of node 2, with node %i suspected and the sentinel coming through %i, names %i",
-  (suspect, peerId, named) => {
-    const { rig, parent, renews } = setUp();
-    for (const id of [2, 3]) rig.link(id);
-    rig.receiveRecord(2, { parent: 3 });
-    rig.receiveRecord(3);
-    rig.receive("sentinel", new Uint8Array(16), { nodeId: 3 });
-    expect(renews(() => rig.receive("sentinel", new Uint8Array(16), { nodeId: 3, peerId }))).toBe(false);
-    rig.receive(suspectKey(suspect), empty);
-    expect([renews(() => rig.wait(0.8)), renews(() => rig.wait(0.1)), parent()]).toEqual([false, named === 3, named]);
-  },
-);
+])("a child of node 2, with %i suspected and the sentinel from %i, names %i", (suspect, peerId, named) => {
+  const { rig, parent, renews } = setUp();
+  for (const id of [2, 3]) rig.link(id);
+  rig.receiveRecord(2, { parent: 3 });
+  rig.receiveRecord(3);
+  rig.receive("sentinel", new Uint8Array(16), { nodeId: 3 });
+  expect(renews(() => rig.receive("sentinel", new Uint8Array(16), { nodeId: 3, peerId }))).toBe(false);
+  rig.receive(suspectKey(suspect), empty);
+  expect([renews(() => rig.wait(0.8)), renews(() => rig.wait(0.1)), parent()]).toEqual([false, named === 3, named]);
+});
 
 test("an advance copy of a suspicion is refuted at once, but a goodbye waits for the writes before it", () => {
   const { rig, node, hooks, renews } = setUp();
@@ -236,23 +233,20 @@ test("a limit on a link is an error", () => {
   expect(rig.wait(0) ?? calls.unhandled.mock.calls).toEqual([[new RangeError("refused node 2: too much"), false]]);
 });
 
-test.each([true, false])(
-  "a node that stops before it has entered publishes nothing, and warns if it wrote (%s)",
-  (writes) => {
-    const { rig, node, calls } = setUp({ founds: false });
-    const heard = vi.fn();
-    node.subscribe("", heard);
-    rig.wait(0);
-    if (writes) node.addInfo("k", 1);
-    rig.wait(0);
-    for (const _ of [1, 2]) node.stop();
-    rig.wait(5.1);
-    node.fail(new Error("too late"));
-    rig.wait(1);
-    const counts = [heard, calls.advise, calls.exit, calls.unhandled].map(({ mock }) => mock.calls.length);
-    expect([rig.published(), counts]).toEqual([[], [Number(writes), Number(writes), 1, 0]]);
-  },
-);
+test.each([true, false])("a stop before entering publishes nothing, and warns of writes (%s)", (writes) => {
+  const { rig, node, calls } = setUp({ founds: false });
+  const heard = vi.fn();
+  node.subscribe("", heard);
+  rig.wait(0);
+  if (writes) node.addInfo("k", 1);
+  rig.wait(0);
+  for (const _ of [1, 2]) node.stop();
+  rig.wait(5.1);
+  node.fail(new Error("too late"));
+  rig.wait(1);
+  const counts = [heard, calls.advise, calls.exit, calls.unhandled].map(({ mock }) => mock.calls.length);
+  expect([rig.published(), counts]).toEqual([[], [Number(writes), Number(writes), 1, 0]]);
+});
 
 test.each(["warn", "advise"] as const)("if no peer confirms its goodbye, a node has to %s", (way) => {
   const { rig, node, calls } = setUp();
@@ -286,16 +280,13 @@ test.each([
   [true, null, 1],
   [false, "a name has not resolved", 1],
   [false, null, 0],
-])(
-  "only a node that may found (%s) or has a doubt (%s) checks within 25 ms whether it can enter",
-  (founds, doubt, entries) => {
-    using isSettled = vi.spyOn(Seeds.prototype, "isSettled").mockReturnValue(false);
-    const { rig, calls } = setUp({ founds, doubt: () => doubt });
-    isSettled.mockReturnValue(true);
-    const admissions = [0.025, 0.225].map((seconds) => rig.wait(seconds) ?? calls.admitted.mock.calls.length);
-    expect(admissions).toEqual([entries, 1]);
-  },
-);
+])("only a founder (%s) or a node in doubt (%s) tries to enter within 25 ms", (founds, doubt, entries) => {
+  using isSettled = vi.spyOn(Seeds.prototype, "isSettled").mockReturnValue(false);
+  const { rig, calls } = setUp({ founds, doubt: () => doubt });
+  isSettled.mockReturnValue(true);
+  const admissions = [0.025, 0.225].map((seconds) => rig.wait(seconds) ?? calls.admitted.mock.calls.length);
+  expect(admissions).toEqual([entries, 1]);
+});
 
 describe("a value that its writer's restart hides", () => {
   const [before, after] = [stampOfLife(10 * second, 1), stampOfLife(30 * second, 2)];
@@ -469,15 +460,12 @@ test.each([
   [false, false, false],
   [true, false, true],
   [false, true, true],
-])(
-  "a leaving node that is still sending (%s), or keeps no tree (%s), relays the sentinel: %s",
-  (isSending, hasFixedOverlay, relays) => {
-    const { rig, node, hooks } = setUp({ hasFixedOverlay });
-    rig.link(2, { isSending });
-    node.leave();
-    expect(hooks.relaysSentinel()).toBe(relays);
-  },
-);
+])("a leaver that sends (%s) or keeps no tree (%s) relays the sentinel: %s", (isSending, hasFixedOverlay, relays) => {
+  const { rig, node, hooks } = setUp({ hasFixedOverlay });
+  rig.link(2, { isSending });
+  node.leave();
+  expect(hooks.relaysSentinel()).toBe(relays);
+});
 
 test("a node that succeeds the root stops naming it as its parent, once, ahead of its sentinel", () => {
   const { rig, parent, renews } = setUp();

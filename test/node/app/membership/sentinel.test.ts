@@ -26,14 +26,18 @@ test("a node pings its parent after 2.25 s, and the successor takes over after 3
   expect(rig.published()).toEqual(["sentinel"]);
 });
 
-test("every fifth sentinel prunes, across a change of holder", () => {
+test.each([
+  ["every fifth sentinel prunes, across a change of holder", 2, [16, 16, 17, 16]],
+  ["a new holder's first sentinel does not prune, even when it is the fifth", 4, [16, 17]],
+])("%s", (_, sincePruning, lengths) => {
   const { rig, sentinel, hear } = setUp();
-  for (const prunes of [true, false, false]) hear(prunes);
+  hear(true);
+  for (let times = 0; times < sincePruning; times++) hear(false);
   sentinel.takeOver();
-  const lengths = [0, 1.5, 1.5, 1.5].map(
-    (seconds) => rig.wait(seconds) ?? rig.platform.gossip.getInfo("sentinel")!.length,
-  );
-  expect(lengths).toEqual([16, 16, 17, 16]);
+  for (const length of lengths) {
+    expect(rig.wait(0) ?? rig.platform.gossip.getInfo("sentinel")).toHaveLength(length);
+    rig.wait(1.5);
+  }
 });
 
 test.each([true, false])("a second copy closes its link if the sentinel prunes (%s)", (prunes) => {
@@ -123,15 +127,6 @@ test("a second copy does not renew the sentinel, and a leaving node does not mis
   expect(sentinel.isPresent).toBe(false);
   rig.extension.phase = "leaving";
   expect(sentinel.isPresent).toBe(true);
-});
-
-test("a new holder's first sentinel does not prune, even when it is the fifth", () => {
-  const { rig, sentinel, hear } = setUp();
-  for (const prunes of [true, false, false, false, false]) hear(prunes);
-  sentinel.takeOver();
-  expect([0, 1.5].map((seconds) => rig.wait(seconds) ?? rig.platform.gossip.getInfo("sentinel")!.length)).toEqual([
-    16, 17,
-  ]);
 });
 
 test("after a takeover, one timer publishes the sentinel every 1.5 s", () => {

@@ -1,27 +1,32 @@
-import { expect, test, vi } from "vitest";
+import { beforeEach, expect, type Mock, test, vi } from "vitest";
 import { memberKey } from "../../../../src/node/app/keys.ts";
 import { Upstream } from "../../../../src/node/app/membership/upstream.ts";
 import { addressOf } from "../../../gossip/support.ts";
-import { empty, Rig } from "../rig.ts";
+import { empty, type FakeLink, Rig } from "../rig.ts";
 
-/** Node 9 hangs under node 2. The succession is 1 to 6, 9, 10. */
-function setUp() {
-  const rig = new Rig(9).withMembers({ 1: 0, 2: 1, 3: 1, 4: 1, 5: 1, 6: 1, 9: 2, 10: 9 });
-  const takeOver = vi.fn();
-  const upstream = new Upstream(rig, { holder: 1, takeOver });
-  const parent = rig.link(2);
+let rig: Rig;
+let upstream: Upstream;
+let parent: FakeLink;
+let takeOver: Mock;
+
+// Node 9 hangs under node 2. The succession is 1 to 6, 9, 10.
+beforeEach(() => {
+  rig = new Rig(9).withMembers({ 1: 0, 2: 1, 3: 1, 4: 1, 5: 1, 6: 1, 9: 2, 10: 9 });
+  takeOver = vi.fn();
+  upstream = new Upstream(rig, { holder: 1, takeOver });
+  parent = rig.link(2);
   upstream.heardFrom(2);
-  const close = (link = parent, code: "reset" | "forwarded" = "reset") => {
-    link.hangUp("");
-    upstream.closed(link, code);
-    rig.wait(0);
-  };
-  const answer = (id: number) => upstream.answered(Object.assign(rig.linkTo(id), { peerId: id }));
-  return { rig, upstream, parent, takeOver, close, answer };
+});
+
+function close(link = parent, code: "reset" | "forwarded" = "reset"): void {
+  link.hangUp("");
+  upstream.closed(link, code);
+  rig.wait(0);
 }
 
+const answer = (id: number) => upstream.answered(Object.assign(rig.linkTo(id), { peerId: id }));
+
 test("a node whose parent answers leaves the search to it for 3 s", () => {
-  const { rig, upstream, parent } = setUp();
   parent.ping = () => rig.timers.after(1, () => upstream.answered(parent));
   upstream.search();
   rig.wait(2.9);
@@ -31,7 +36,6 @@ test("a node whose parent answers leaves the search to it for 3 s", () => {
 });
 
 test("without answers it dials ever more of those before it, never its child, and then takes over", () => {
-  const { rig, upstream, takeOver } = setUp();
   upstream.search();
   const rounds = [0.7, 0.5, 0.5, 0.5].map((seconds) => rig.wait(seconds) ?? rig.dialled.splice(0));
   expect(rounds).toEqual([[], [1], [3, 4], [5, 6]]);
@@ -41,7 +45,6 @@ test("without answers it dials ever more of those before it, never its child, an
 });
 
 test("refusals cost no time, and the first to answer becomes the parent", () => {
-  const { rig, upstream, close, answer } = setUp();
   close();
   for (const id of [1, 2]) close(rig.linkTo(id));
   rig.wait(0.25);
@@ -53,7 +56,6 @@ test("refusals cost no time, and the first to answer becomes the parent", () => 
 });
 
 test("a server whose forward leads nowhere is asked once more", () => {
-  const { rig, close, answer } = setUp();
   close();
   for (let times = 0; times < 2; times++) {
     answer(1);
@@ -64,7 +66,6 @@ test("a server whose forward leads nowhere is asked once more", () => {
 });
 
 test("a parent's goodbye moves the node before the link closes", () => {
-  const { rig, upstream } = setUp();
   rig.receive(memberKey(2), empty);
   upstream.left(2);
   upstream.heardFrom(2);
@@ -73,7 +74,6 @@ test("a parent's goodbye moves the node before the link closes", () => {
 });
 
 test("the end of a link after its goodbye does not cut the next dial short", () => {
-  const { rig, upstream, close } = setUp();
   rig.receive(memberKey(2), empty);
   upstream.left(2);
   rig.wait(0.1);
@@ -82,7 +82,6 @@ test("the end of a link after its goodbye does not cut the next dial short", () 
 });
 
 test("when the new parent leaves before the next sentinel, the search starts over from the present ranks", () => {
-  const { rig, upstream, close, answer } = setUp();
   close();
   for (const id of [1, 2]) close(rig.linkTo(id));
   answer(3);
@@ -95,7 +94,6 @@ test("when the new parent leaves before the next sentinel, the search starts ove
 });
 
 test("the named parent changes only if that connects the graph", () => {
-  const { rig, upstream } = setUp();
   rig.link(3);
   upstream.heardFrom(3);
   expect(upstream.parent).toBe(2);
@@ -104,7 +102,6 @@ test("the named parent changes only if that connects the graph", () => {
 });
 
 test("a node bypasses its parent only while it hears the root through another link, or is the root", () => {
-  const { rig, upstream } = setUp();
   const other = rig.link(3);
   expect([2, 0, 3].map((id) => upstream.heardFrom(id) ?? upstream.bypasses(2))).toEqual([false, true, true]);
   other.hangUp("");
@@ -112,13 +109,11 @@ test("a node bypasses its parent only while it hears the root through another li
 });
 
 test("losing another link, or one of two to the parent, starts no search", () => {
-  const { rig, close, parent } = setUp();
   for (const id of [0, 2, 3]) close(rig.link(id));
   expect([rig.wait(5) ?? rig.dialled, vi.mocked(parent.ping).mock.calls]).toEqual([[], []]);
 });
 
 test("a caller is no answer to a search, and a second search does not start beside the first", () => {
-  const { rig, upstream, close } = setUp();
   close();
   upstream.search();
   upstream.answered(rig.link(10));
@@ -126,7 +121,6 @@ test("a caller is no answer to a search, and a second search does not start besi
 });
 
 test("outside a search, a dialled server replaces only a parent that is gone", () => {
-  const { rig, upstream, parent } = setUp();
   const server = rig.link(3, { dialled: addressOf(3) });
   expect(upstream.answered(server) ?? upstream.bypasses(2)).toBe(false);
   parent.hangUp("");
@@ -134,14 +128,12 @@ test("outside a search, a dialled server replaces only a parent that is gone", (
 });
 
 test("a new root names its former parent for as long as that link lasts", () => {
-  const { upstream, parent } = setUp();
   expect(upstream.heardFrom(0) ?? upstream.parent).toBe(2);
   parent.hangUp("");
   expect(upstream.parent).toBe(0);
 });
 
 test.each(["a sentinel", "a takeover"])("a search that has ended with %s does not block the next one", (end) => {
-  const { rig, upstream, parent } = setUp();
   upstream.search();
   rig.wait(0);
   if (end === "a sentinel") upstream.heardFrom(2);
@@ -151,15 +143,14 @@ test.each(["a sentinel", "a takeover"])("a search that has ended with %s does no
 });
 
 test("the root neither searches nor takes a server for its parent", () => {
-  const [rig, takeOver] = [new Rig().withMembers({ 2: 0 }), vi.fn()];
-  const upstream = new Upstream(rig, { holder: 1, takeOver });
+  rig = new Rig().withMembers({ 2: 0 });
+  upstream = new Upstream(rig, { holder: 1, takeOver });
   upstream.answered(rig.link(2, { dialled: addressOf(2) }));
   upstream.search();
   expect([rig.wait(20) ?? upstream.parent, takeOver.mock.calls]).toEqual([0, []]);
 });
 
 test("a node stops waiting for a parent that answered and then hangs up", () => {
-  const { rig, upstream, parent, close } = setUp();
   upstream.search();
   rig.wait(0);
   upstream.answered(parent);
@@ -168,7 +159,6 @@ test("a node stops waiting for a parent that answered and then hangs up", () => 
 });
 
 test("a forward on another link does not disturb the wait for a parent that has answered", () => {
-  const { rig, upstream, parent, close } = setUp();
   upstream.search();
   rig.wait(0);
   upstream.answered(parent);
@@ -177,14 +167,12 @@ test("a forward on another link does not disturb the wait for a parent that has 
 });
 
 test("a node without a parent returns to a server whose first message was a forward", () => {
-  const { rig, close } = setUp();
   close();
   close(Object.assign(rig.linkTo(1), { peerId: 1 }), "forwarded");
   expect(rig.wait(0.5) ?? rig.dialled).toEqual([1, 1]);
 });
 
 test("a neighbour is named as the parent only once it is a member", () => {
-  const { rig, upstream, parent } = setUp();
   parent.hangUp("");
   rig.link(7);
   upstream.heardFrom(7);
@@ -194,7 +182,6 @@ test("a neighbour is named as the parent only once it is a member", () => {
 });
 
 test("under a policy, a lost parent starts no search", () => {
-  const { rig, close } = setUp();
   Object.defineProperty(rig.platform.gossip, "policyName", { value: "regional" });
   close();
   expect(rig.wait(5) ?? rig.dialled).toEqual([]);

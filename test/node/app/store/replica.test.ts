@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { never } from "../../../../src/gossip/stamp.ts";
 import { valueData } from "../../../../src/gossip/wire/checksum.ts";
 import { rollCallKey } from "../../../../src/node/app/keys.ts";
@@ -9,15 +9,20 @@ import { isRetained, isShared } from "../../../../src/node/app/store/retention.t
 import { info, madeAt, second } from "../../../gossip/support.ts";
 import { empty, Rig, text } from "../rig.ts";
 
+let rig: Rig;
+
+beforeEach(() => {
+  rig = new Rig();
+});
+
 test("a write beats the version that it replaces, even one from a fast clock", () => {
-  const rig = new Rig();
   rig.receive("k", text("old"), { time: 9000 * second });
   rig.replica.write("k", text("new"), 0);
   expect(rig.published()).toEqual(["k"]);
 });
 
 test("early writes are readable, and are published on release unless a later one has come", () => {
-  const rig = new Rig(1, { isHolding: true });
+  rig = new Rig(1, { isHolding: true });
   for (const key of ["a", "b"]) rig.replica.write(key, text("own"), 0);
   rig.receive("b", text("later"), { time: rig.now + second });
   expect([rig.replica.live("a") !== undefined, rig.published()]).toEqual([true, []]);
@@ -26,7 +31,6 @@ test("early writes are readable, and are published on release unless a later one
 });
 
 test("a republished version keeps its expiry and its first origin", () => {
-  const rig = new Rig();
   rig.replica.republish(rig.receive("k", text("v"), { time: 50, ttlStamp: 200 * second }));
   const copy = rig.replica.stored("k")!;
   expect([copy.nodeId, copy.value.time, copy.ttlStamp]).toEqual([1, 52, 200 * second]);
@@ -34,7 +38,6 @@ test("a republished version keeps its expiry and its first origin", () => {
 });
 
 test.each(["republish", "retract"] as const)("%s leaves a later version alone", (method) => {
-  const rig = new Rig();
   const old = rig.receive("k", text("old"));
   rig.receive("k", text("new"));
   rig.replica[method](old);
@@ -44,7 +47,7 @@ test.each(["republish", "retract"] as const)("%s leaves a later version alone", 
 test("the digest depends only on the versions that are left", () => {
   const [one, other] = [new Rig(), new Rig()];
   for (const key of ["kept", "evicted", "removed"]) one.receive(key, text("old"), { time: 1 });
-  for (const rig of [one, other]) rig.receive("kept", text("new"), { time: 500 });
+  for (const side of [one, other]) side.receive("kept", text("new"), { time: 500 });
   one.replica.remove("removed");
   one.wait(0);
   expect(one.replica.digest.sums).not.toEqual(other.replica.digest.sums);
@@ -56,7 +59,6 @@ test.each([
   [5, true],
   [11, false],
 ])("a ttl of 10 s, hidden by a fast clock that is set back after %i s: live is %s", (seconds, isLive) => {
-  const rig = new Rig();
   rig.receive("k", text("v"), { ttlStamp: rig.now + 10 * second });
   rig.clockOffset = 60;
   expect(rig.replica.live("k")).toBeUndefined();
@@ -68,7 +70,6 @@ test.each([
 });
 
 test("a value that replaces one from a fast clock lives its ttl, and any other does not outlive it", () => {
-  const rig = new Rig();
   rig.receive("ahead", text("old"), { time: 9000 * second });
   for (const key of ["ahead", "plain"]) rig.replica.write(key, text("v"), 10 * second);
   rig.wait(9);
@@ -79,7 +80,6 @@ test("a value that replaces one from a fast clock lives its ttl, and any other d
 });
 
 test("a key cannot grow beyond the cluster's capacity", () => {
-  const rig = new Rig();
   rig.replica.write("k", text("v"), 0);
   expect(() => rig.replica.checkRoom("k", { length: 48 * 2 ** 20 } as Uint8Array)).toThrow("no room");
 });
@@ -98,22 +98,17 @@ test.each([
 
 test("nodes that replace the same future version with the same value choose different times", () => {
   const times = [1, 3].map((id) => {
-    const rig = new Rig(id);
-    Object.assign(rig.platform, { tieBreaker: 0 });
-    rig.replica.write("k", text("v"), 0, 9000 * second);
-    return Math.floor((Number(rig.replica.stored("k")!.value.time) - 9000 * second) / 128);
+    const { platform, replica } = new Rig(id);
+    Object.assign(platform, { tieBreaker: 0 });
+    replica.write("k", text("v"), 0, 9000 * second);
+    return Math.floor((Number(replica.stored("k")!.value.time) - 9000 * second) / 128);
   });
   expect(times).toEqual([2, 4]);
 });
 
 test("only a live value of the application gets a provenance, which a later write does not inherit", () => {
-  const rig = new Rig();
-  for (const [key, data] of [
-    ["k", text("v")],
-    ["gone", empty],
-    [rollCallKey, text("v")],
-  ] as const)
-    rig.replica.republish(rig.receive(key, data));
+  const values = { k: text("v"), gone: empty, [rollCallKey]: text("v") };
+  for (const [key, data] of Object.entries(values)) rig.replica.republish(rig.receive(key, data));
   expect(rig.published("gossip-origin")).toEqual([provenanceKey("k")]);
   expect(rig.replica.originalOf(rig.receive("k", text("new"), { nodeId: 3 })).nodeId).toBe(3);
 });
@@ -126,7 +121,7 @@ function limitTo(lower: object): void {
 
 test.each([true, false])("at the limit of keys, only existing ones can be written (holding: %s)", (isHolding) => {
   limitTo({ keys: 2 });
-  const rig = new Rig(1, { isHolding });
+  rig = new Rig(1, { isHolding });
   const check = (key: string) => () => rig.replica.checkRoom(key, text("a longer value"));
   rig.receive("expired", text("v"), { ttlStamp: 2 });
   for (const key of ["a", "a", "removed", rollCallKey]) rig.replica.write(key, text("v"), 0);
@@ -149,20 +144,15 @@ test("at the limit of bytes, a value can still be renewed", () => {
 });
 
 test("an expiry is odd exactly if the value's time lies over 50 ms ahead", () => {
-  expect([
-    expiryOf(0, 50e6, 10),
-    expiryOf(0, 50e6, 11),
-    expiryOf(0, 51e6, 10),
-    expiryOf(0, 51e6, 11),
-    expiryOf(0, 0, 0),
-  ]).toEqual([10, 10, 9, 11, never]);
+  expect([10, 11].map((ttl) => expiryOf(0, 50e6, ttl))).toEqual([10, 10]);
+  expect([10, 11].map((ttl) => expiryOf(0, 51e6, ttl))).toEqual([9, 11]);
+  expect(expiryOf(0, 0, 0)).toBe(never);
 });
 
 test.each([
   [2, false],
   [128, true],
 ])("after a clock step back, a version %i ns later starts the ttl again: %s", (lead, isLive) => {
-  const rig = new Rig();
   const [time, ttlStamp] = [rig.now, rig.now + 10 * second];
   rig.receive("k", text("v"), { time, ttlStamp });
   rig.clockOffset = -60;
@@ -172,7 +162,6 @@ test.each([
 });
 
 test("a value that expires by the wall clock needs no retraction", () => {
-  const rig = new Rig();
   rig.receive("k", text("v"), { ttlStamp: rig.now + second });
   rig.clockOffset = -0.04;
   rig.replica.expiries.clockStepped();
@@ -198,7 +187,6 @@ test.each([
   [10, 20],
   [30, 30],
 ])("of an advance copy from %i and a stored version from 20, that from %i is known", (time, known) => {
-  const rig = new Rig();
   rig.receive("k", text("v"), { time: 20 });
   rig.replica.ahead.set("k", info({ key: "k", value: madeAt("k", "v", time) }));
   expect(rig.replica.known("k")!.value.time).toBe(known);
@@ -206,14 +194,12 @@ test.each([
 
 test("a store with twice the limit of keys still adopts, without a provenance", () => {
   limitTo({ keys: 1 });
-  const rig = new Rig();
   rig.receive("other", text("v"));
   rig.replica.republish(rig.receive("k", text("v")));
   expect(rig.published()).toEqual(["k"]);
 });
 
 test("a value that arrives under a fast clock shows again when the clock is corrected", () => {
-  const rig = new Rig();
   rig.clockOffset = 60;
   rig.receive("k", text("v"), { ttlStamp: rig.now + 10 * second });
   rig.clockOffset = 0;
@@ -221,7 +207,7 @@ test("a value that arrives under a fast clock shows again when the clock is corr
 });
 
 test("before it has entered, a node reads the later of its own write and a peer's", () => {
-  const rig = new Rig(1, { isHolding: true });
+  rig = new Rig(1, { isHolding: true });
   for (const key of ["a", "b"]) rig.replica.write(key, text("own"), 0);
   rig.receive("a", text("earlier"), { time: 1 });
   rig.receive("b", text("later"), { time: rig.now + second });
@@ -246,14 +232,13 @@ test("replaced versions use up no capacity", () => {
 });
 
 test("a simulation hears of the application's writes only", () => {
-  const [rig, keys] = [new Rig(), [] as string[]];
+  const keys: string[] = [];
   rig.platform.wrote = (key) => keys.push(key);
   for (const key of ["k", rollCallKey]) rig.replica.write(key, text("v"), 0);
   expect(keys).toEqual(["k"]);
 });
 
 test("a value whose time does not show its ttl survives a reader's fast clock", () => {
-  const rig = new Rig();
   rig.clockOffset = 60;
   rig.receive("k", text("v"), { time: 9000 * second, ttlStamp: rig.now + 10 * second - 1 });
   rig.clockOffset = 0;
@@ -261,7 +246,6 @@ test("a value whose time does not show its ttl survives a reader's fast clock", 
 });
 
 test("a step of the clock retracts no value that has expired or been removed", () => {
-  const rig = new Rig();
   for (const key of ["expired", "removed"]) rig.receive(key, text("v"), { ttlStamp: rig.now + second });
   rig.replica.remove("removed");
   rig.wait(2);
@@ -270,7 +254,7 @@ test("a step of the clock retracts no value that has expired or been removed", (
 });
 
 test("only the first read of a prefix scans the store, and later ones see every change at once", () => {
-  const rig = new Rig(1, { isHolding: true });
+  rig = new Rig(1, { isHolding: true });
   const { replica } = rig;
   expect(replica.keys("k:")).toEqual([]);
   const scans = vi.spyOn(rig.platform.gossip.store, "held");

@@ -309,16 +309,12 @@ test("only a value that another origin replaces is remembered", () => {
 
 test("a key is remembered until the last value of each origin is covered", () => {
   const values = after([1, 10], [2, 20], [1, 30], [3, 40, true]);
-  const kept = [
-    [3, 40],
-    [1, 29],
-    [2, 20],
-    [1, 30],
-  ].map(([origin, stamp]) => {
+  const isKeptAfter = (origin: number, stamp: number) => {
     values.prune(({ key, nodeId, originStamp }) => key === "k" && nodeId === origin && originStamp <= stamp);
     return values.has("k");
-  });
-  expect(kept).toEqual([true, true, true, false]);
+  };
+  expect([isKeptAfter(3, 40), isKeptAfter(1, 29), isKeptAfter(2, 20)]).toEqual([true, true, true]);
+  expect(isKeptAfter(1, 30)).toBe(false);
 });
 
 test("a forgotten key has no value left to replace", () => {
