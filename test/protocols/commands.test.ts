@@ -30,21 +30,16 @@ describe("invariants: converge", () => {
     return simulate(scenario, options).measurements.invariants?.text ?? null;
   };
 
+  const lateRestart = "faults: [{ crash: 3, at: 22 s, restart: 1 s }]";
+  const partition = "faults: [{ partition: [[1, 2], [3, 4, 5]], at: 3 s }]";
+
   test.each([
     [memberlist, crash, null],
     [memberlist, "faults: [{ crash: 3, at: 3 s }]", null],
-    [push, "faults: [{ crash: 3, at: 22 s, restart: 1 s }]", null],
-    [memberlist, "faults: [{ partition: [[1, 2], [3, 4, 5]], at: 3 s }]", /node 1 does not know node 3 at the end/],
-    [
-      memberlist,
-      "faults: [{ crash: 3, at: 22 s, restart: 1 s }]",
-      /node 3 lacks value .* before node 3 started at 23 s/,
-    ],
-    [
-      push,
-      "faults: [{ partition: [[1, 2], [3, 4, 5]], at: 3 s }]",
-      /node 3 lacks value as node 2 published it at 20 s$/,
-    ],
+    [push, lateRestart, null],
+    [memberlist, partition, /node 1 does not know node 3 at the end/],
+    [memberlist, lateRestart, /node 3 lacks value .* before node 3 started at 23 s/],
+    [push, partition, /node 3 lacks value as node 2 published it at 20 s$/],
     [push, "measure: { settle: 11 s }", /nothing shows it/],
     [push, "faults: [{ crash: all, at: 25 s }]", /no node runs/],
   ])("with %s and %s", (protocol, more, expected) => {
@@ -99,14 +94,10 @@ describe("validate", { tags: "slow" }, () => {
     [push, "sweep: { protocol.options.fanout: [1, 0] }", "fanout: expected at least 1, found 0"],
   ])("checks the options of %s %s, but only with permission", async (protocol, more, problem) => {
     const folder = folderOf(text(protocol, more));
-    expect(await gossipsim(folder, ["validate", "five.yaml"])).toMatchObject({
-      code: 0,
-      out: expect.stringContaining("was not run"),
-    });
-    expect(await gossipsim(folder, ["validate", "five.yaml", "--allow-code"])).toMatchObject({
-      code: 2,
-      err: expect.stringContaining(problem),
-    });
+    const unchecked = await gossipsim(folder, ["validate", "five.yaml"]);
+    expect(unchecked).toMatchObject({ code: 0, out: expect.stringContaining("was not run") });
+    const checked = await gossipsim(folder, ["validate", "five.yaml", "--allow-code"]);
+    expect(checked).toMatchObject({ code: 2, err: expect.stringContaining(problem) });
   });
 });
 

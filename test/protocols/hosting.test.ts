@@ -21,15 +21,9 @@ test("a size that is changed and used again counts as it was at each send", () =
     start: (host) => ({
       publish(item) {
         const size = { bytes: 20, items: [] as Item[] };
-        for (const change of [
-          {},
-          { bytes: 30 },
-          { kind: "other" },
-          { compressed: 10 },
-          { parts: { head: 3 } },
-          { parts: undefined },
-        ])
-          host.send(3, null, Object.assign(size, change));
+        const sendWith = (change: object) => host.send(3, null, Object.assign(size, change));
+        for (const change of [{}, { bytes: 30 }, { kind: "other" }, { compressed: 10 }]) sendWith(change);
+        for (const parts of [{ head: 3 }, undefined]) sendWith({ parts });
         size.items.push(item);
         host.send(3, null, size);
       },

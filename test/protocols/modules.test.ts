@@ -32,10 +32,8 @@ describe("a module", { tags: "slow" }, () => {
   test("comes from the template, and runs only with permission", async () => {
     const folder = folderWith();
     expect((await gossipsim(folder, ["init", "own.yaml", "--template", "protocol"])).out).toContain("--allow-code");
-    expect(await gossipsim(folder, ["run", "own.yaml"])).toMatchObject({
-      code: 2,
-      err: expect.stringContaining("only with --allow-code"),
-    });
+    const refused = await gossipsim(folder, ["run", "own.yaml"]);
+    expect(refused).toMatchObject({ code: 2, err: expect.stringContaining("only with --allow-code") });
     expect(await runIn(folder)).toMatchObject({ code: 0, out: expect.stringMatching(/median update +\d/) });
     appendFileSync(join(folder, "push.mjs"), "// edited\n");
     expect((await gossipsim(folder, ["init", "other.yaml", "--template", "protocol"])).err).toContain(
@@ -97,20 +95,16 @@ sweep: { protocol.options.k: [1, 3], metrics: [protocol.messages.rumour] }`;
     writeFileSync(join(folder, "own.yaml"), text("{ module: ./own.mjs }"));
     await check("--update");
     expect((await check()).code).toBe(0);
-    expect(await check("--set", "protocol.options.k=5")).toMatchObject({
-      code: 1,
-      out: expect.stringContaining("CHANGED"),
-    });
+    const changed = await check("--set", "protocol.options.k=5");
+    expect(changed).toMatchObject({ code: 1, out: expect.stringContaining("CHANGED") });
   });
 
   test("is explained, verified, and explored without turning into another protocol", async () => {
     const folder = folderOf(example("push.mjs"), "{}", "expect: { dissemination.t100: { max: 1 ms } }");
     const ask = (...args: string[]) => gossipsim(folder, [args[0]!, "own.yaml", "--allow-code", ...args.slice(1)]);
     expect((await ask("explain", "--key", "value")).out).toMatch(/reached +3 other nodes[\s\S]*waiting 9\d/);
-    expect(await ask("verify")).toMatchObject({
-      code: 0,
-      out: expect.stringContaining("protocol: reads no real clock"),
-    });
+    const verified = await ask("verify");
+    expect(verified).toMatchObject({ code: 0, out: expect.stringContaining("protocol: reads no real clock") });
     const explored = await ask("explore", "--runs", "2", "--no-charts");
     const smallest = /\S+\.yaml/.exec(explored.out.slice(explored.out.indexOf("reports/")))![0];
     expect(readFileSync(join(folder, smallest), "utf8")).toContain("own.mjs");

@@ -120,8 +120,10 @@ describe("news", () => {
 });
 
 describe("gossip", () => {
+  const gossiping = { ...quiet, gossipInterval: 200 * ms };
+
   test("keeps its phase, and stops after the last transmission", () => {
-    const { node, until, sent } = scripted(12, { ...quiet, gossipInterval: 200 * ms });
+    const { node, until, sent } = scripted(12, gossiping);
     until(1050);
     node.publish(item("a", 100));
     until(9000);
@@ -129,24 +131,18 @@ describe("gossip", () => {
   });
 
   test("gives items the room that news leaves, and never sends one that is too large", () => {
-    const { node, codec, hear, until, sent, counted } = scripted(2, { ...quiet, gossipInterval: 200 * ms });
+    const { node, codec, hear, until, sent, counted } = scripted(2, gossiping);
     node.publish(item("fits", 1395));
     node.publish(item("too large", 1396));
     hear(2, codec.alive(2, 2));
     until(9000);
-    expect(sent.map(({ parts }) => parts.map(words).join())).toEqual([
-      ...Array(4).fill("alive 2@2"),
-      ...Array(4).fill("user fits"),
-    ]);
+    const packets = sent.map(({ parts }) => parts.map(words).join());
+    expect(packets).toEqual([...Array(4).fill("alive 2@2"), ...Array(4).fill("user fits")]);
     expect(counted).toEqual(["oversized"]);
   });
 
   test("over TCP has three writers, and drops what waits for 250 ms", () => {
-    const { node, until, dials, counted } = scripted(12, {
-      ...quiet,
-      gossipInterval: 200 * ms,
-      packetTransport: "tcp",
-    });
+    const { node, until, dials, counted } = scripted(12, { ...gossiping, packetTransport: "tcp" });
     node.publish(item("a", 100));
     until(410);
     dials[0]!.listener.opened!();

@@ -5,6 +5,7 @@ import { remarkRows } from "../../../src/report/run/summary/rows.ts";
 import { reportOf } from "../../report/simulated-report.ts";
 
 const busy = 'key: "note:{seq}", from: 1, every: 25 ms';
+const moderate = 'key: "note:{seq}", from: 1, every: 125 ms';
 const lan = "preset: memberlist-lan";
 
 const cluster = (protocol: string, load: string, more = "") =>
@@ -51,15 +52,10 @@ describe("memberlist's broadcast queue", { tags: "slow" }, () => {
   });
 
   test.each([
-    ["a load of 80 %", lan, 'key: "note:{seq}", from: 1, every: 125 ms', ""],
+    ["a load of 80 %", lan, moderate, ""],
     ["updates that replace each other", lan, "key: note, from: 1, every: 10 ms", ""],
     ["dskit's large packets", "preset: dskit", busy, ""],
-    [
-      "a partition",
-      `${lan}, gossipToTheDeadTime: 1 s`,
-      'key: "note:{seq}", from: 1, every: 125 ms',
-      "faults: [{ at: 5 s, partition: [[1], [2, 3]] }]",
-    ],
+    ["a partition", `${lan}, gossipToTheDeadTime: 1 s`, moderate, "faults: [{ at: 5 s, partition: [[1], [2, 3]] }]"],
   ])("is not blamed for %s", (_, protocol, load, more) => {
     const report = cluster(protocol, load, more);
     expect([whyUnconverged(report), ...runRemarks(report)].join()).not.toContain("queue");
@@ -76,7 +72,9 @@ network: { latency: 1 ms }
 workload: [${workload}]
 ${more}`).runs[0]!.metrics.overloaded === 1;
   const events = '{ key: "e:{node}:{seq}", every: 1 s, size: 200 B }';
-  const light = '{ key: "load:{node}", every: 2 s, size: 64 B }';
+  const loads = (every: string, size: string) => `{ key: "load:{node}", every: ${every}, size: ${size} }`;
+  const bursts = (when: string, count: number) =>
+    `{ key: "b:{seq}", from: 1, ${when}, size: 300 B, burst: { count: ${count}, spacing: 1 ms } }`;
 
   test.each([
     [`${lan}, retransmitMult: 8, gossipInterval: 400 ms`, true],
@@ -88,28 +86,13 @@ ${more}`).runs[0]!.metrics.overloaded === 1;
   });
 
   test("is a queue that never drains, even if new values replace the old ones and so bound it", () => {
-    expect(isOverloaded(lan, 60, '{ key: "load:{node}", every: 2 s, size: 200 B }')).toBe(true);
+    expect(isOverloaded(lan, 60, loads("2 s", "200 B"))).toBe(true);
   });
 
   test.each([
-    [
-      "keys that replace their last values, within the capacity",
-      60,
-      '{ key: "load:{node}", every: 10 s, size: 200 B }',
-      "",
-    ],
-    [
-      "one burst beside a light workload",
-      8,
-      `${light}, { key: "b:{seq}", from: 1, at: 20 s, size: 300 B, burst: { count: 1000, spacing: 1 ms } }`,
-      "",
-    ],
-    [
-      "bursts that drain in between",
-      8,
-      '{ key: "b:{seq}", from: 1, every: 17 s, size: 300 B, burst: { count: 150, spacing: 1 ms } }',
-      "",
-    ],
+    ["keys that replace their last values, within the capacity", 60, loads("10 s", "200 B"), ""],
+    ["one burst beside a light workload", 8, `${loads("2 s", "64 B")}, ${bursts("at: 20 s", 1000)}`, ""],
+    ["bursts that drain in between", 8, bursts("every: 17 s", 150), ""],
     ["a partition", 8, events, "faults: [{ at: 10 s, for: 20 s, partition: [[1], [2, 3, 4, 5, 6, 7, 8]] }]"],
   ])("is not %s", (_, nodes, workload, more) => {
     expect(isOverloaded(lan, nodes, workload, more)).toBe(false);

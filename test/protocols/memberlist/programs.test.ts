@@ -50,10 +50,8 @@ describe("dskit", () => {
     const messages = [ringEntry("a", 0, 40_000, 2), ringEntry("a", 1, 40_000), ringEntry("b", 2, 100)];
     node.accept({ peer: 2, send() {}, close() {} }).receive({ type: "pushPull", members: [], user: { messages } });
     until(200);
-    expect(sent.map(({ parts }) => parts.map((part) => part.batch?.entries.length ?? words(part)))).toEqual([
-      [2],
-      ["user b:2", "user a:3"],
-    ]);
+    const packets = sent.map(({ parts }) => parts.map((part) => part.batch?.entries.length ?? words(part)));
+    expect(packets).toEqual([[2], ["user b:2", "user a:3"]]);
   });
 
   test("a node gives up after a fast join and ten attempts, at growing intervals of at most a minute", () => {
@@ -101,10 +99,8 @@ describe("dskit", () => {
 
   test("a bridge picks a foreign bridge first, and never a foreign member", () => {
     const { picks } = zoned(1, 7, 8);
-    expect([picks(1), picks(3)]).toEqual([
-      [7, 8],
-      [2, 3, 4, 7, 8],
-    ]);
+    expect(picks(1)).toEqual([7, 8]);
+    expect(picks(3)).toEqual([2, 3, 4, 7, 8]);
   });
 });
 

@@ -4,40 +4,19 @@ import { memberlistPresets } from "../../../src/protocols/memberlist/presets.ts"
 import { item, ms, quiet, ringEntry, scripted, words } from "./scripted-node.ts";
 
 // Times in milliseconds, as the library and the programs document them.
-const lan = { probe: 1000, timeout: 500, helpers: 3, suspicionMult: 4, retransmitMult: 4, round: 200, fanout: 3 };
-const presets = {
-  "memberlist-lan": { ...lan, exchange: 30_000, tcp: 10_000 },
-  "memberlist-wan": {
-    ...lan,
-    probe: 5000,
-    timeout: 3000,
-    suspicionMult: 6,
-    round: 500,
-    fanout: 4,
-    exchange: 60_000,
-    tcp: 30_000,
-  },
-  "memberlist-local": {
-    ...lan,
-    timeout: 200,
-    helpers: 1,
-    suspicionMult: 3,
-    retransmitMult: 2,
-    round: 100,
-    exchange: 15_000,
-    tcp: 1000,
-  },
-  "consul-lan": { ...lan, exchange: 30_000, tcp: 10_000 },
-  dskit: { ...lan, probe: 5000, timeout: 2000, exchange: 30_000, tcp: 2000 },
-};
-
-describe.each(Object.entries(presets))("%s", (name, expected) => {
-  const preset = { ...memberlistPresets[name as keyof typeof presets].options, packetTransport: "udp" } as const;
+describe.each([
+  // preset, probe, timeout, helpers, suspicionMult, retransmitMult, round, fanout, exchange, tcp
+  ["memberlist-lan", 1000, 500, 3, 4, 4, 200, 3, 30_000, 10_000],
+  ["memberlist-wan", 5000, 3000, 3, 6, 4, 500, 4, 60_000, 30_000],
+  ["memberlist-local", 1000, 200, 1, 3, 2, 100, 3, 15_000, 1000],
+  ["consul-lan", 1000, 500, 3, 4, 4, 200, 3, 30_000, 10_000],
+  ["dskit", 5000, 2000, 3, 4, 4, 200, 3, 30_000, 2000],
+] as const)("%s", (name, probe, timeout, helpers, suspicionMult, retransmitMult, round, fanout, exchange, tcp) => {
+  const preset = { ...memberlistPresets[name].options, packetTransport: "udp" } as const;
   const { probeInterval, gossipInterval, pushPullInterval } = preset;
 
   test("probes, asks helpers and suspects at its own times", () => {
     const { until, sentOf, dials, seen } = scripted(20, { ...preset, ...quiet, probeInterval });
-    const { probe, timeout, helpers } = expected;
     until(2 * probe);
     expect(sentOf("ping").map(({ ms }) => ms)).toEqual([probe, 2 * probe]);
     expect(sentOf("indirectPing").map(({ ms }) => ms)).toEqual(Array(helpers).fill(probe + timeout));
@@ -47,17 +26,16 @@ describe.each(Object.entries(presets))("%s", (name, expected) => {
 
   test.each([
     ["unconfirmed", 0, 6],
-    ["confirmed", expected.suspicionMult - 2, 1],
+    ["confirmed", suspicionMult - 2, 1],
   ])("lets a suspicion among 20 nodes expire, %s", (_, confirmations, factor) => {
     const { codec, hear, until, seen } = scripted(20, { ...preset, ...quiet, probeInterval });
     for (let accuser = 3; accuser <= 3 + confirmations; accuser++) hear(3, codec.accusation("suspect", 2, 1, accuser));
     until(300_000);
-    expect(seen).toContain(`${(factor * expected.suspicionMult * 1301 * expected.probe) / 1000}: 2 dead`);
+    expect(seen).toContain(`${(factor * suspicionMult * 1301 * probe) / 1000}: 2 dead`);
   });
 
   test("gossips a broadcast in rounds, as often as its limit for 20 nodes allows", () => {
     const { node, until, sent } = scripted(20, { ...preset, ...quiet, gossipInterval });
-    const { round, fanout, retransmitMult } = expected;
     node.publish(item("a", 100));
     until(9000);
     const times = Array.from({ length: 2 * retransmitMult }, (_, copy) => round * (1 + Math.floor(copy / fanout)));
@@ -69,7 +47,6 @@ describe.each(Object.entries(presets))("%s", (name, expected) => {
     [33, 2],
   ])("among %i nodes waits %i push/pull intervals after a dial has timed out", (count, factor) => {
     const { until, dials } = scripted(count, { ...preset, ...quiet, pushPullInterval });
-    const { exchange, tcp } = expected;
     until(400_000);
     expect(Math.floor(dials[0]!.ms / exchange)).toBe(factor);
     expect(dials[1]!.ms - dials[0]!.ms).toBeCloseTo(factor * exchange + tcp, 3);
@@ -78,9 +55,9 @@ describe.each(Object.entries(presets))("%s", (name, expected) => {
   test("gossips to the dead for one push/pull interval", () => {
     const { codec, members, hear, until } = scripted(3, { ...preset, ...quiet });
     hear(3, codec.accusation("dead", 2, 1, 3));
-    until(expected.exchange);
+    until(exchange);
     expect(members.getsGossip(2)).toBe(true);
-    until(expected.exchange + 1);
+    until(exchange + 1);
     expect(members.getsGossip(2)).toBe(false);
   });
 });
@@ -139,10 +116,8 @@ test("dskit splits a packet at 255 messages, and sends its own updates first", (
   hear(2, ringEntry("forwarded", 300, 500));
   for (let key = 0; key < 300; key++) node.publish(item(`${key}`, 100));
   until(200);
-  expect([sent.map(({ parts }) => parts.length), words(sent[1]!.parts.at(-1)!)]).toEqual([
-    [255, 46],
-    "user forwarded:300",
-  ]);
+  expect(sent.map(({ parts }) => parts.length)).toEqual([255, 46]);
+  expect(words(sent[1]!.parts.at(-1)!)).toBe("user forwarded:300");
 });
 
 test("Consul puts a coordinate into direct acks only, and lingers for 3 s after its leave is sent", () => {
