@@ -163,10 +163,8 @@ describe("D6: looking up a node", () => {
   });
 });
 
-describe("D6: reading a value", () => {
-  test("returns the data if the checksum matches, and throws otherwise", () => {
-    const bytes = encodeValue("a", Buffer.from("data"));
-    expect(Buffer.from(readValue("a", bytes)).toString()).toBe("data");
-    expect(() => readValue("b", bytes)).toThrow("checksum");
-  });
+test("D6: reading a value returns the data if the checksum matches, and throws otherwise", () => {
+  const bytes = encodeValue("a", Buffer.from("data"));
+  expect(Buffer.from(readValue("a", bytes)).toString()).toBe("data");
+  expect(() => readValue("b", bytes)).toThrow("checksum");
 });

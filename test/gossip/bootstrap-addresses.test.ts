@@ -1,24 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { AddressIndex } from "../../src/gossip/peers/address-index.ts";
-import { BootstrapAddresses, type BootstrapStorage } from "../../src/gossip/peers/bootstrap-addresses.ts";
-
-class Memory implements BootstrapStorage {
-  addresses: readonly string[];
-  writes = 0;
-
-  constructor(...addresses: string[]) {
-    this.addresses = addresses;
-  }
-
-  read(): readonly string[] {
-    return this.addresses;
-  }
-
-  write(addresses: Iterable<string>): void {
-    this.addresses = [...addresses];
-    this.writes++;
-  }
-}
+import { BootstrapAddresses } from "../../src/gossip/peers/bootstrap-addresses.ts";
+import { MemoryStorage } from "./support.ts";
 
 function made(...known: [string, number][]): BootstrapAddresses {
   const addresses = new BootstrapAddresses("own:1", new AddressIndex());
@@ -28,7 +11,7 @@ function made(...known: [string, number][]): BootstrapAddresses {
 
 /** No known address, and a storage that holds these. */
 function withStorage(...stored: string[]) {
-  const [addresses, memory] = [made(), new Memory(...stored)];
+  const [addresses, memory] = [made(), new MemoryStorage(...stored)];
   addresses.setStorage(memory);
   return { addresses, memory };
 }
@@ -40,7 +23,7 @@ describe("H1: setting a storage", () => {
   });
 
   test("writes the known addresses if there are more of them", () => {
-    const memory = new Memory("a:1");
+    const memory = new MemoryStorage("a:1");
     made(["c:1", 3], ["a:1", 1]).setStorage(memory);
     expect([memory.addresses, memory.writes]).toEqual([["c:1", "a:1"], 1]);
   });
@@ -97,7 +80,7 @@ test("D5: later changes do not modify a record that was written", () => {
 describe("H3: cleaning up", () => {
   test("keeps only the currently known nodes, also in storage, and happens once", () => {
     const addresses = made(["a:1", 1]);
-    const memory = new Memory("a:1", "old:1");
+    const memory = new MemoryStorage("a:1", "old:1");
     addresses.setStorage(memory);
     expect(addresses.needsCleanUp).toBe(true);
     addresses.cleanUp([{ address: "b:1", nodeId: 2 }]);

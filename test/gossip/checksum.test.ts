@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { encodeValue, valueData, verifyValue } from "../../src/gossip/wire/checksum.ts";
 import fc from "../property.ts";
+import { golden } from "./golden-vectors.ts";
 import { fromHex, hex } from "./messages-support.ts";
 
 const clusterId = "00112233445566778899aabbccddeeff";
@@ -8,21 +9,11 @@ const clusterId = "00112233445566778899aabbccddeeff";
 /** A.3 of README.md, and the two values printed in the public issue #3608. */
 const vectors = [
   { name: "G7", key: "sentinel", data: clusterId, raw: `982b63bc03${clusterId}` },
-  {
-    name: "G13",
-    key: "node:1",
-    data: "080112160a03746370120f3132372e302e302e313a32363235371a0022002a080800100018002000",
-    raw: "a96f7ee503080112160a03746370120f3132372e302e302e313a32363235371a0022002a080800100018002000",
-  },
+  { name: "G13", key: "node:1", data: golden.G11, raw: `a96f7ee503${golden.G11}` },
   { name: "G15, an empty value", key: "node:3", data: "", raw: "9b93d73903" },
   { name: "value of G16", key: "cluster-id", data: clusterId, raw: `7c3c300b03${clusterId}` },
   { name: "value of G17", key: "gossip-clients:2", data: "332c312c34", raw: "1a1919d403332c312c34" },
-  {
-    name: "value of G19, issue #3608",
-    key: "127.0.0.1:36490",
-    data: "000000000000000f",
-    raw: "18758d9903000000000000000f",
-  },
+  { name: "value of G19", key: "127.0.0.1:36490", data: "000000000000000f", raw: "18758d9903000000000000000f" },
   { name: "issue #3608", key: "127.0.0.1:36905", data: "0000000000000010", raw: "96b67443030000000000000010" },
 ];
 

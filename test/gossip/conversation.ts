@@ -2,7 +2,7 @@ import type { Info } from "../../src/gossip/info.ts";
 import { encodeNodeDescriptor } from "../../src/gossip/wire/descriptors.ts";
 import { noStamps, StampList } from "../../src/gossip/wire/message-stamps.ts";
 import { makeRequest, makeResponse, type Request, type Response } from "../../src/gossip/wire/messages.ts";
-import { type Accepted, addressOf, type Dialled, descriptor, info, madeAt, TestNode } from "./support.ts";
+import { type Accepted, addressOf, type Dialled, descriptor, info, TestNode } from "./support.ts";
 
 // What a test says to a node in the place of its peers, and what it asks of it.
 
@@ -11,16 +11,11 @@ export const id = (byte: number) => new Uint8Array(16).fill(byte);
 
 export function requestFrom(
   nodeId: number,
-  parts: { delta?: Info[]; clusterId?: Uint8Array; address?: string; first?: boolean } = {},
+  parts: { delta?: Info[]; clusterId?: Uint8Array; address?: string; stamps?: StampList } = {},
 ): Request {
-  const { delta = [], clusterId = zero, address = addressOf(nodeId), first = delta.length === 0 } = parts;
-  return makeRequest({
-    kind: first ? "request-first" : "request-delta",
-    nodeId,
-    identity: { address, clusterId },
-    stamps: new StampList([]),
-    delta,
-  });
+  const { delta = [], clusterId = zero, address = addressOf(nodeId), stamps = new StampList([]) } = parts;
+  const kind = delta.length === 0 ? "request-first" : "request-delta";
+  return makeRequest({ kind, nodeId, identity: { address, clusterId }, stamps, delta });
 }
 
 export const responseFrom = (nodeId: number, delta: Info[] = [], stamps = noStamps): Response =>
@@ -32,12 +27,7 @@ export const forwardFrom = (nodeId: number, to: number): Response =>
 export function nodeInfo(nodeId: number, hops = 0, time = 1): Info {
   const key = `node:${nodeId}`;
   const bytes = encodeNodeDescriptor(descriptor(nodeId, addressOf(nodeId)), "2.1");
-  return info({
-    key,
-    nodeId,
-    hops,
-    value: { ...madeAt(key, "", time), bytes: Uint8Array.from([0, 0, 0, 0, 3, ...bytes]) },
-  });
+  return info({ key, nodeId, hops, value: { bytes: Uint8Array.from([0, 0, 0, 0, 3, ...bytes]), time } });
 }
 
 /** A node, and its stream to node 2. */

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { decodeNodeDescriptor, encodeNodeDescriptor, type NodeDescriptor } from "../../src/gossip/wire/descriptors.ts";
 import fc from "../property.ts";
+import { golden } from "./golden-vectors.ts";
 import { fromHex, hex } from "./messages-support.ts";
 import { descriptor } from "./support.ts";
 
@@ -23,11 +24,9 @@ const full: NodeDescriptor = {
 const empty: NodeDescriptor = { ...plain, nodeId: 0, address: "" };
 
 describe("A.1 node descriptor", () => {
-  const g11 = "080112160a03746370120f3132372e302e302e313a32363235371a0022002a080800100018002000";
-
   test.each([
-    ["G11", "2.0", g11],
-    ["G12", "2.1", `${g11}32003800`],
+    ["G11", "2.0", golden.G11],
+    ["G12", "2.1", golden.G12],
   ] as const)("%s: the fields of version %s", (_, fields, bytes) => {
     expect(hex(encodeNodeDescriptor(plain, fields))).toBe(bytes);
     expect(decodeNodeDescriptor(fromHex(bytes))).toEqual(plain);
@@ -84,12 +83,15 @@ describe("A.1 node descriptor", () => {
   });
 
   test("a field of a later version is skipped", () => {
-    expect(decodeNodeDescriptor(fromHex(`${g11}4a0401020304`))).toEqual(plain);
+    expect(decodeNodeDescriptor(fromHex(`${golden.G11}4a0401020304`))).toEqual(plain);
   });
 
-  test.each(["08", "0a", "12160a03", "08ffffffffffffffffffffff", `${g11}3205`])("%s is malformed", (malformed) => {
-    expect(() => decodeNodeDescriptor(fromHex(malformed))).toThrow(/^malformed cockroach.roachpb.NodeDescriptor: ./);
-  });
+  test.each(["08", "0a", "12160a03", "08ffffffffffffffffffffff", `${golden.G11}3205`])(
+    "%s is malformed",
+    (malformed) => {
+      expect(() => decodeNodeDescriptor(fromHex(malformed))).toThrow(/^malformed cockroach.roachpb.NodeDescriptor: ./);
+    },
+  );
 
   test("a start time of more than 64 bits is rejected", () => {
     expect(() => encodeNodeDescriptor({ ...plain, startedAt: 2n ** 63n }, "2.1")).toThrow(RangeError);

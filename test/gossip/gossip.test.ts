@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { never } from "../../src/gossip/stamp.ts";
 import { StampList } from "../../src/gossip/wire/message-stamps.ts";
-import { makeRequest, makeResponse } from "../../src/gossip/wire/messages.ts";
+import { makeResponse } from "../../src/gossip/wire/messages.ts";
 import {
   connectedNode,
   deltas,
@@ -55,6 +55,41 @@ describe("a single node", () => {
   });
 });
 
+describe("a node that knows others", () => {
+  const addresses = (node: TestNode, ids: readonly number[]) => ids.map((id) => node.gossip.addressOf(id));
+
+  test.each([
+    ["erase", "up to v2.1.3"],
+    ["keep", "from 19.1 on"],
+  ] as const)("D.2 22: a node moves to the address of another one; addressReuse `%s`, %s", (addressReuse, _) => {
+    const node = new TestNode({ nodeId: 9, options: { ...quiet, addressReuse } });
+    for (const id of [1, 2, 3]) node.describe(id, addressOf(id));
+    node.describe(2, addressOf(3));
+    expect(addresses(node, [1, 2])).toEqual([addressOf(1), addressOf(3)]);
+    if (addressReuse === "keep") expect(node.gossip.addressOf(3)).toBe(addressOf(3));
+    else expect([node.gossip.addressOf(3), node.gossip.getInfo("node:3")]).toEqual([null, new Uint8Array()]);
+  });
+
+  test("D.2 26: reading its status at any moment, even while an info is added, changes nothing", () => {
+    const keysAfter = (asks: boolean): string[] => {
+      const node = new TestNode();
+      let asked = 0;
+      const ask = () => {
+        if (asks) expect(node.gossip.status()).toBeDefined();
+        asked++;
+      };
+      node.gossip.registerCallback(".*", ask, { redundant: true });
+      const stream = node.accept(requestFrom(2));
+      stream.handler.received(requestFrom(2, { delta: [nodeInfo(2), info({ key: "a", nodeId: 2 })] }));
+      node.gossip.addInfo("b", new Uint8Array(), second);
+      node.environment.settle();
+      expect(asked).toBe(3);
+      return [...node.gossip.store.infos(), ...stream.sent.flatMap(({ delta }) => delta)].map(({ key }) => key);
+    };
+    expect(keysAfter(true)).toEqual(keysAfter(false));
+  });
+});
+
 describe("V1: checks the cluster id", () => {
   test.each([
     ["none with none", zero, zero, true],
@@ -85,11 +120,7 @@ describe("the server's responses", () => {
 
   test.each([
     ["the receiving loop may run first", { receiverFirst: true }, ["response-ack", "response-first"]],
-    [
-      "outside a simulation, the sending loop runs first",
-      { scheduling: undefined },
-      ["response-first", "response-ack"],
-    ],
+    ["outside a simulation, the sending one does", { scheduling: undefined }, ["response-first", "response-ack"]],
   ])("V2: %s", (_, environment, sent) => {
     const node = new TestNode();
     Object.assign(node.environment, environment);
@@ -102,7 +133,7 @@ describe("the server's responses", () => {
     stream.sent.length = 0;
     const delta = [info({ key: "a", nodeId: 2 })];
     const stamps = new StampList([[2, delta[0]!.originStamp]]);
-    node.receive(stream, makeRequest({ ...requestFrom(2, { delta }), stamps }));
+    node.receive(stream, requestFrom(2, { delta, stamps }));
     expect(kinds(stream)).toEqual(["response-ack"]);
     expect(node.gossip.store.get("a")?.hops).toBe(1);
   });
@@ -121,7 +152,7 @@ describe("the server's responses", () => {
       const node = new TestNode({ options: { ...quiet, startMarkers } });
       node.accept(requestFrom(3, { delta: [nodeInfo(3), nodeInfo(4, 1), info({ key: "a", nodeId: 3 })] }));
       const stamps = new StampList([...node.gossip.store.highWater.entries()]);
-      const stream = node.accept(makeRequest({ ...requestFrom(2), stamps }));
+      const stream = node.accept(requestFrom(2, { stamps }));
       node.publish("b");
       return deltas(stream);
     };
@@ -298,11 +329,9 @@ describe("a client", () => {
 
   test("D.3 41: an unchanged value that is published again is sent again", () => {
     const { node, stream } = connectedNode();
-    node.gossip.addInfo("a", zero, 60 * second);
-    node.environment.settle();
+    node.publish("a", zero, 60 * second);
     stream.sent.length = 0;
-    node.gossip.addInfo("a", zero, 120 * second);
-    node.environment.settle();
+    node.publish("a", zero, 120 * second);
     expect(deltas(stream)).toEqual([["a"]]);
   });
 
@@ -600,16 +629,14 @@ describe("limits", () => {
   });
 });
 
-describe("stop", () => {
-  test("ends all streams and loops", () => {
-    const { node, stream } = connectedNode();
-    const accepted = node.accept(requestFrom(3));
-    node.gossip.stop();
-    const sent = stream.sent.length + accepted.sent.length;
-    node.gossip.addInfo("a", zero, 0);
-    node.environment.advance(100 * second);
-    expect(stream.isClosed).toBe(true);
-    expect(stream.sent.length + accepted.sent.length).toBe(sent);
-    expect(node.environment.dialled).toHaveLength(1);
-  });
+test("stop ends all streams and loops", () => {
+  const { node, stream } = connectedNode();
+  const accepted = node.accept(requestFrom(3));
+  node.gossip.stop();
+  const sent = stream.sent.length + accepted.sent.length;
+  node.gossip.addInfo("a", zero, 0);
+  node.environment.advance(100 * second);
+  expect(stream.isClosed).toBe(true);
+  expect(stream.sent.length + accepted.sent.length).toBe(sent);
+  expect(node.environment.dialled).toHaveLength(1);
 });

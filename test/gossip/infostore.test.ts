@@ -18,6 +18,13 @@ const knownInFull = (origins: number[]): StampEntries => origins.map((id) => [id
 const nothing = new Uint8Array();
 const keys = (infos: readonly Info[]) => infos.map(({ key }) => key);
 
+/** The store of node 1, to which these infos were added in turn. */
+function storeWith(...infos: Parameters<typeof info>[0][]) {
+  const made = makeStore();
+  for (const fields of infos) made.store.add(info(fields));
+  return made;
+}
+
 describe("clock", () => {
   test("C1: each call returns a greater value, the wall clock's time if possible", () => {
     let wall = 10;
@@ -87,8 +94,7 @@ describe("S1, S2: new infos", () => {
   });
 
   test("D.1 14: an info is fresh for any earlier stamp, and without a stamp", () => {
-    const { store, deltaFor } = makeStore();
-    store.add(info({ key: "a", nodeId: 2, originStamp: 100 }));
+    const { deltaFor } = storeWith({ key: "a", nodeId: 2, originStamp: 100 });
     const freshFor = (stamp: number) => deltaFor([[2, stamp]]).length === 1;
     expect([freshFor(99), freshFor(100), freshFor(101)]).toEqual([true, false, false]);
     expect(deltaFor([])).toHaveLength(1);
@@ -127,8 +133,7 @@ describe("S4: adding", () => {
   });
 
   test("D.1 6: a later one is accepted, even with an older origin stamp", () => {
-    const { store } = makeStore();
-    store.add(info({ key: "a", value: madeAt("a", "1", 10), originStamp: 500 }));
+    const { store } = storeWith({ key: "a", value: madeAt("a", "1", 10), originStamp: 500 });
     expect(store.add(info({ key: "a", value: madeAt("a", "2", 11), originStamp: 400 }))).toBe(true);
     expect(store.highWater.get(1)).toBe(500);
   });
@@ -147,8 +152,7 @@ describe("S4: adding", () => {
   });
 
   test("S4.2: this also holds if the old info has expired", () => {
-    const made = makeStore();
-    made.store.add(info({ key: "a", value: madeAt("a", "", 10), ttlStamp: 20 }));
+    const made = storeWith({ key: "a", value: madeAt("a", "", 10), ttlStamp: 20 });
     made.time = 2000;
     expect(made.store.add(info({ key: "a", value: madeAt("a", "", 9) }))).toBe(false);
   });
@@ -160,8 +164,7 @@ describe("S4: adding", () => {
   });
 
   test("S4.3: an own stamp that is not above the high-water stamp is fatal", () => {
-    const { store } = makeStore();
-    store.add(info({ key: "a", originStamp: 10_000 }));
+    const { store } = storeWith({ key: "a", originStamp: 10_000 });
     expect(() => store.add(store.newInfo("b", nothing, 0))).toThrow("S4");
   });
 
@@ -169,6 +172,38 @@ describe("S4: adding", () => {
     const { store } = makeStore();
     expect(store.add(info({ key: "a", ttlStamp: 1 }))).toBe(true);
     expect(store.size).toBe(1);
+  });
+
+  test("S4.4: an accepted info is stored and raises the high-water stamp of its origin; a rejected one does neither", () => {
+    const { store } = makeStore();
+    const first = info({ key: "a", nodeId: 2, value: madeAt("a", "1", 10), originStamp: 100 });
+    store.add(first);
+    store.add(info({ key: "a", nodeId: 2, value: madeAt("a", "2", 9), originStamp: 900 }));
+    expect([store.get("a"), store.highWater.get(2)]).toEqual([first, 100]);
+    store.add(info({ key: "b", nodeId: 2, value: madeAt("b", "1", 10), originStamp: 50 }));
+    expect(store.highWater.get(2)).toBe(100);
+    store.add(info({ key: "b", nodeId: 2, value: madeAt("b", "2", 11), originStamp: 150 }));
+    expect(store.highWater.get(2)).toBe(150);
+  });
+
+  test("S4.5: an info counts as changed when it is new or when its raw bytes differ", () => {
+    const { store } = makeStore();
+    const heard: string[] = [];
+    store.register(/a/, (_, bytes) => heard.push(Buffer.from(bytes.subarray(5)).toString()));
+    for (const [index, text] of ["x", "x", "y", "x"].entries())
+      store.combineList([info({ key: "a", nodeId: 2, value: madeAt("a", text, index + 1) })], 2);
+    expect(heard).toEqual(["x", "y", "x"]);
+  });
+
+  test("S11: expiry causes no callback, and the info stays until the store is next iterated", () => {
+    const made = storeWith({ key: "a", ttlStamp: 1500 });
+    const heard: string[] = [];
+    made.store.register(".*", (key) => heard.push(key), { redundant: true });
+    heard.length = 0;
+    made.time = 2000;
+    expect([made.store.get("a"), made.store.size]).toEqual([undefined, 1]);
+    made.store.infos();
+    expect([made.store.size, heard]).toEqual([0, []]);
   });
 });
 
@@ -234,11 +269,8 @@ describe("S5: combining", () => {
             expect(value.time).toBeGreaterThanOrEqual(times.get(key) ?? unset);
           for (const [id, stamp] of stamps) expect(store.highWater.get(id)).toBeGreaterThanOrEqual(stamp);
         }
-        const newest = new Map<number, number>();
-        for (const { nodeId, originStamp } of store.infos()) {
-          newest.set(nodeId, Math.max(newest.get(nodeId) ?? unset, Number(originStamp)));
-        }
-        for (const [id, stamp] of newest) expect(store.highWater.get(id)).toBeGreaterThanOrEqual(stamp);
+        for (const { nodeId, originStamp } of store.infos())
+          expect(store.highWater.get(nodeId)).toBeGreaterThanOrEqual(originStamp);
       }),
     );
   });
@@ -252,10 +284,7 @@ describe("S5: combining", () => {
           const values = (delta: readonly Info[]) => {
             const { store } = makeStore({ nodeId: 99 });
             store.combineList(delta, 2);
-            return store
-              .infos()
-              .map(({ key, value }) => `${key} ${value.time}`)
-              .sort();
+            return new Map(store.infos().map(({ key, value }) => [key, value.time]));
           };
           expect(values([...infos].sort((a, b) => order(a) - order(b)))).toEqual(values(infos));
         },
@@ -271,24 +300,20 @@ describe("S6, S7: deltas", () => {
     const infos: Info[][] = [];
     for (let i = 0; i < 10; i++) {
       stamps.push(made.store.highWater.entries());
-      infos.push(
-        ["a", "b", "c"].map((name, n) =>
-          info({ key: `${name}.${i}`, nodeId: n + 1, hops: 1, originStamp: 100 * i + n + 1 }),
-        ),
+      const round = ["a", "b", "c"].map((name, n) =>
+        info({ key: `${name}.${i}`, nodeId: n + 1, hops: 1, originStamp: 100 * i + n + 1 }),
       );
-      for (const one of infos.at(-1)!) made.store.add(one);
+      infos.push(round);
+      for (const one of round) made.store.add(one);
     }
     for (const [i, remote] of stamps.entries()) {
       expect(keys(made.deltaFor(remote))).toEqual(keys(infos.slice(i).flat()).sort());
     }
-    const all = knownInFull([1, 2, 3]);
-    expect(made.deltaFor(all)).toEqual([]);
+    expect(made.deltaFor(knownInFull([1, 2, 3]))).toEqual([]);
   });
 
   test("S6, S11: omit expired infos, which are dropped", () => {
-    const made = makeStore();
-    made.store.add(info({ key: "a", ttlStamp: 1500 }));
-    made.store.add(info({ key: "b" }));
+    const made = storeWith({ key: "a", ttlStamp: 1500 }, { key: "b" });
     made.time = 1499;
     expect(keys(made.deltaFor([]))).toEqual(["a", "b"]);
     made.time = 1501;
@@ -298,8 +323,7 @@ describe("S6, S7: deltas", () => {
   });
 
   test("S11: what is left is held once", () => {
-    const made = makeStore();
-    made.store.add(info({ key: "a", ttlStamp: 1500 }));
+    const made = storeWith({ key: "a", ttlStamp: 1500 });
     for (const key of ["b", "c", "d", "e", "f"]) made.store.add(info({ key }));
     made.time = 1501;
     expect(made.deltaFor([])).toHaveLength(5);
@@ -307,9 +331,7 @@ describe("S6, S7: deltas", () => {
   });
 
   test("S7, C3: news that expires with the look at the markers is still sent, a marker is not", () => {
-    const made = makeStore();
-    made.store.add(info({ key: "a", nodeId: 2, ttlStamp: 1501 }));
-    made.store.add(info({ key: "node:3", nodeId: 3, ttlStamp: 1501 }));
+    const made = storeWith({ key: "a", nodeId: 2, ttlStamp: 1501 }, { key: "node:3", nodeId: 3, ttlStamp: 1501 });
     made.time = 1500;
     expect(keys(made.deltaFor(knownInFull([3]), true))).toEqual(["a"]);
     expect(made.store.size).toBe(0);
@@ -450,27 +472,13 @@ describe("S10: the least useful peer", () => {
 
 describe("keys", () => {
   const ids = { "node:0": 0, "node:1": 1, "node:123": 123 };
-  const others = [
-    "node:123foo",
-    "foonode:123",
-    "node",
-    "node:",
-    "node:foo",
-    "node:foo1",
-    "123",
-    "node:.*",
-    "liveness:1",
-    "store:1",
-    "replica-dead:1",
-  ];
+  const malformed = ["node:123foo", "foonode:123", "node", "node:", "node:foo", "node:foo1", "123", "node:.*"];
+  const others = [...malformed, "liveness:1", "store:1", "replica-dead:1"];
 
   test("each has an index of its own, mostly next to that of the last key with its prefix", () => {
     const table = new KeyTable({ isPermanent: true });
-    const keyOf = (text: string) => table.retain(new Key(text));
-    const pairs = Array.from(
-      { length: 200 },
-      (_, id) => [keyOf(`left:${id}`).index, keyOf(`right:${id}`).index] as const,
-    );
+    const indexOf = (text: string) => table.retain(new Key(text)).index;
+    const pairs = Array.from({ length: 200 }, (_, id) => [indexOf(`left:${id}`), indexOf(`right:${id}`)] as const);
     const all = pairs.flat();
     expect(new Set(all).size).toBe(400);
     expect(Math.max(...all) - Math.min(...all)).toBeLessThan(400 + 2 * 16);
@@ -595,10 +603,8 @@ describe("the store compared with a simple model", () => {
             const all = knownInFull([1, 2, 3, 4]);
             expect(keys(made.deltaFor(all, true))).toEqual(keys(present().nodes()).sort());
             const { hops: most } = store.mostDistant(() => false);
-            const distances = present()
-              .nodes()
-              .map(({ hops }) => hops);
-            expect(most).toBe(Math.max(0, ...distances));
+            const nodes = present().nodes();
+            expect(most).toBe(Math.max(0, ...nodes.map(({ hops }) => hops)));
             expect(store.size).toBe(twin.infos.length);
             // Reading the keys tidies their list, so only some steps do.
             if (what.lists) expect(keys(store.held())).toEqual(keys(twin.infos));
@@ -653,10 +659,7 @@ describe("callbacks", () => {
   });
 
   test("D.1 13, K2: run on registration for each unexpired info, redundant or not", () => {
-    const made = makeStore();
-    made.store.add(info({ key: "key1" }));
-    made.store.add(info({ key: "key2" }));
-    made.store.add(info({ key: "key3", ttlStamp: 1500 }));
+    const made = storeWith({ key: "key1" }, { key: "key2" }, { key: "key3", ttlStamp: 1500 });
     made.time = 1500;
     expect(register(made.store, /key.*/).take()).toEqual(["key1", "key2"]);
     expect(register(made.store, ".*", true).take()).toEqual(["key1", "key2"]);

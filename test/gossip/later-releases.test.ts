@@ -127,3 +127,18 @@ test("A.1: a store descriptor hardly compresses alone, and much better beside th
   expect(ratio(20)).toBeGreaterThan(0.15);
   expect(ratio(20)).toBeLessThan(0.35);
 });
+
+test("after a change of release, options are those of the new one, but for those that were set to something else", () => {
+  const [from, to] = [releases["cockroach-23.1"], releases["cockroach-25.4"]];
+  expect(changeRelease(from, from, to)).toEqual(to);
+  const own = { cullInterval: 5, batchDelay: 7 };
+  expect(changeRelease({ ...from, ...own }, from, to)).toEqual({ ...to, ...own });
+  // What is not an option of releases stays.
+  expect(changeRelease({ ...from, mine: 1 } as typeof from, from, to)).toEqual({ ...to, mine: 1 });
+});
+
+test("an option that only the old release has goes with it, and the others keep their order", () => {
+  const options = { b: 1, mine: 1, old: 1, a: 1 };
+  const changed = changeRelease<object>(options, { a: 1, b: 1, old: 1 }, { a: 2, b: 2, new: 2 });
+  expect(Object.entries(changed).join(" ")).toBe("b,2 mine,1 a,2 new,2");
+});

@@ -25,11 +25,7 @@ describe("K4: callbacks that take time", () => {
     const node = new TestNode({ options: { ...quiet, callbackWorkers: workers } });
     const calls: string[] = [];
     const call = (key: string) => calls.push(`${key} at ${(node.environment.time - 1000) / second} s`);
-    for (const [prefix, seconds] of [
-      ["slow", 2],
-      ["quick", 0],
-      ["own", 1],
-    ] as const)
+    for (const [prefix, seconds] of Object.entries({ slow: 2, quick: 0, own: 1 }))
       node.gossip.registerCallback({ prefix }, call, { duration: () => seconds * second });
     for (const key of ["slow:1", "quick:1", "slow:2", "own:1", "quick:2", "own:2"]) {
       node.gossip.addInfo(key, new Uint8Array(), 0);
@@ -76,9 +72,8 @@ describe("K4: callbacks that take time", () => {
   test("stay in order, however many are waiting", () => {
     const node = new TestNode();
     const called: number[] = [];
-    node.gossip.registerCallback({ prefix: "k" }, (key) => called.push(Number(key.slice(2))), {
-      duration: () => second,
-    });
+    const duration = () => second;
+    node.gossip.registerCallback({ prefix: "k" }, (key) => called.push(Number(key.slice(2))), { duration });
     const count = 200;
     for (let id = 0; id < count; id++) {
       node.publish(`k:${id}`, new Uint8Array());

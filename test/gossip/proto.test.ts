@@ -14,6 +14,7 @@ import {
 } from "../../src/gossip/wire/proto.ts";
 import { Codec } from "../../src/gossip/wire/wire.ts";
 import fc, { cases } from "../property.ts";
+import { golden } from "./golden-vectors.ts";
 import { arbitraryRequest, arbitraryResponse, fromHex, hex } from "./messages-support.ts";
 
 const w = 1_530_000_000_000_000_000n;
@@ -21,7 +22,7 @@ const clusterId = "00112233445566778899aabbccddeeff";
 const noAddress = { network_field: "", address_field: "" };
 const addressA = tcp(26257);
 const empty = { high_water_stamps: {}, delta: {} };
-const g11 = "080112160a03746370120f3132372e302e302e313a32363235371a0022002a080800100018002000";
+const v1Timestamp = (wallTime: bigint) => ({ wall_time: toInt64(wallTime), logical: 0 });
 const descriptor = {
   node_id: 1,
   address: addressA,
@@ -31,137 +32,60 @@ const descriptor = {
   locality_address: [],
 };
 const sentinelAtOrigin = info(`982b63bc03${clusterId}`, { ttl_stamp: toInt64(w + 4_500_000_000n), node_id: 1 });
+const sentinelAfterHop = { ...sentinelAtOrigin, hops: 1, peer_id: 1 };
 
 /**
  * The messages of A.3 with all their fields, empty lists and maps included though these take no bytes. G7, G13 and G15 are no messages but
  * values: see checksum.test.ts.
  */
-const goldenVectors: readonly { name: string; type: MessageName; message: object; encoded: string }[] = [
-  {
-    name: "G1",
-    type: "cockroach.gossip.Request",
-    message: { node_id: 1, addr: addressA, ...empty, cluster_id: new Uint8Array(16) },
-    encoded: "080112160a03746370120f3132372e302e302e313a32363235372a1000000000000000000000000000000000",
-  },
-  {
-    name: "G2",
-    type: "cockroach.gossip.Request",
-    message: { addr: noAddress, ...empty, cluster_id: new Uint8Array(16) },
-    encoded: "12040a0012002a1000000000000000000000000000000000",
-  },
-  {
-    name: "G3",
-    type: "cockroach.gossip.Request",
-    message: {
+const messagesByType = {
+  "cockroach.gossip.Request": {
+    G1: { node_id: 1, addr: addressA, ...empty, cluster_id: new Uint8Array(16) },
+    G2: { addr: noAddress, ...empty, cluster_id: new Uint8Array(16) },
+    G3: {
       node_id: 1,
       addr: addressA,
       high_water_stamps: { 2: toInt64(w + 2000n), 1: toInt64(w + 1n) },
       delta: {},
       cluster_id: fromHex(clusterId),
     },
-    encoded:
-      "080112160a03746370120f3132372e302e302e313a32363235371a0c0801108180e4d2ccdce99d151a0c080210d08fe4d2ccdce99d152a1000112233445566778899aabbccddeeff",
   },
-  {
-    name: "G4",
-    type: "cockroach.gossip.Response",
-    message: { node_id: 2, ...empty, addr: noAddress },
-    encoded: "080212040a001200",
+  "cockroach.gossip.Response": {
+    G4: { node_id: 2, ...empty, addr: noAddress },
+    G6: { node_id: 2, ...empty, addr: noAddress, alternate_addr: tcp(26259), alternate_node_id: 3 },
   },
-  {
-    name: "G6",
-    type: "cockroach.gossip.Response",
-    message: { node_id: 2, ...empty, addr: noAddress, alternate_addr: tcp(26259), alternate_node_id: 3 },
-    encoded: "080212040a0012001a160a03746370120f3132372e302e302e313a32363235392003",
-  },
-  {
-    name: "G8",
-    type: "cockroach.gossip.Info",
-    message: sentinelAtOrigin,
-    encoded:
-      "0a230a15982b63bc0300112233445566778899aabbccddeeff120a088080e4d2ccdce99d15108180e4d2ccdce99d1518809ac6b4dddce99d152801",
-  },
-  {
-    name: "G9",
-    type: "cockroach.gossip.Info",
-    message: { ...sentinelAtOrigin, hops: 1, peer_id: 1 },
-    encoded:
-      "0a230a15982b63bc0300112233445566778899aabbccddeeff120a088080e4d2ccdce99d15108180e4d2ccdce99d1518809ac6b4dddce99d15200128013001",
-  },
-  {
-    name: "G9v1",
-    type: "cockroach.gossip.Info",
-    message: {
-      ...sentinelAtOrigin,
-      value: { ...sentinelAtOrigin.value, timestamp: { wall_time: toInt64(w), logical: 0 } },
-      hops: 1,
-      peer_id: 1,
-    },
-    encoded:
-      "0a250a15982b63bc0300112233445566778899aabbccddeeff120c088080e4d2ccdce99d151000108180e4d2ccdce99d1518809ac6b4dddce99d15200128013001",
-  },
-  {
-    name: "G16",
-    type: "cockroach.gossip.Info",
-    message: info(`7c3c300b03${clusterId}`, { ttl_stamp: toInt64(2n ** 63n - 1n), node_id: 1 }),
-    encoded:
-      "0a230a157c3c300b0300112233445566778899aabbccddeeff120a088080e4d2ccdce99d15108180e4d2ccdce99d1518ffffffffffffffff7f2801",
-  },
-  {
-    name: "G17",
-    type: "cockroach.gossip.Info",
-    message: info("1a1919d403332c312c34", { ttl_stamp: toInt64(w + 4_000_000_000n), node_id: 2 }),
-    encoded: "0a180a0a1a1919d403332c312c34120a088080e4d2ccdce99d15108180e4d2ccdce99d151880d090c6dbdce99d152802",
-  },
-  {
-    name: "G18",
-    type: "cockroach.gossip.BootstrapInfo",
-    message: { addresses: [addressA, tcp(26258)], timestamp: {} },
-    encoded: "0a160a03746370120f3132372e302e302e313a32363235370a160a03746370120f3132372e302e302e313a32363235381200",
-  },
-  {
-    name: "G18 in the dialect of v1.x",
-    type: "cockroach.gossip.BootstrapInfo",
-    message: { addresses: [addressA, tcp(26258)], timestamp: { wall_time: toInt64(0n), logical: 0 } },
-    encoded:
-      "0a160a03746370120f3132372e302e302e313a32363235370a160a03746370120f3132372e302e302e313a3236323538120408001000",
-  },
-  {
-    name: "G11",
-    type: "cockroach.roachpb.NodeDescriptor",
-    message: descriptor,
-    encoded: g11,
-  },
-  {
-    name: "G12",
-    type: "cockroach.roachpb.NodeDescriptor",
-    message: { ...descriptor, build_tag: "", started_at: toInt64(0n) },
-    encoded: `${g11}32003800`,
-  },
-  {
-    name: "G19, from issue #3608",
-    type: "cockroach.gossip.Info",
-    message: {
-      value: {
-        raw_bytes: fromHex("18758d9903000000000000000f"),
-        timestamp: { wall_time: toInt64(1_452_001_314_029_601_456n), logical: 0 },
-      },
+  "cockroach.gossip.Info": {
+    G8: sentinelAtOrigin,
+    G9: sentinelAfterHop,
+    G9v1: { ...sentinelAfterHop, value: { ...sentinelAtOrigin.value, timestamp: v1Timestamp(w) } },
+    G16: info(`7c3c300b03${clusterId}`, { ttl_stamp: toInt64(2n ** 63n - 1n), node_id: 1 }),
+    G17: info("1a1919d403332c312c34", { ttl_stamp: toInt64(w + 4_000_000_000n), node_id: 2 }),
+    // From CockroachDB's issue #3608.
+    G19: {
+      value: { raw_bytes: fromHex("18758d9903000000000000000f"), timestamp: v1Timestamp(1_452_001_314_029_601_456n) },
       orig_stamp: toInt64(1_452_001_314_029_608_641n),
       ttl_stamp: toInt64(1_452_004_914_029_601_456n),
       hops: 1,
       node_id: 10,
       peer_id: 10,
     },
-    encoded:
-      "0a1d0a0d18758d9903000000000000000f120c08b0858ac188f0a29314100010c1bd8ac188f0a2931418b0c5ecc6ebd8a393142001280a300a",
   },
-  {
-    name: "the liveness record of 18 bytes in A.4",
-    type: "cockroach.storage.Liveness",
-    message: { node_id: 1, epoch: toInt64(2n), expiration: { wall_time: toInt64(w), logical: 0 } },
-    encoded: "080110021a0c088080e4d2ccdce99d151000",
+  "cockroach.gossip.BootstrapInfo": {
+    G18: { addresses: [addressA, tcp(26258)], timestamp: {} },
+    G18v1: { addresses: [addressA, tcp(26258)], timestamp: v1Timestamp(0n) },
   },
-];
+  "cockroach.roachpb.NodeDescriptor": {
+    G11: descriptor,
+    G12: { ...descriptor, build_tag: "", started_at: toInt64(0n) },
+  },
+  "cockroach.storage.Liveness": {
+    liveness: { node_id: 1, epoch: toInt64(2n), expiration: v1Timestamp(w) },
+  },
+};
+
+const goldenVectors = Object.entries(messagesByType).flatMap(([type, messages]) =>
+  Object.entries(messages).map(([name, message]) => ({ name, type, message, encoded: golden[name] })),
+);
 
 describe("the generated file", () => {
   test("is up to date with proto/", () => {

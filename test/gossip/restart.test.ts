@@ -4,17 +4,7 @@ import { encodeValue } from "../../src/gossip/wire/checksum.ts";
 import { encodeNodeDescriptor } from "../../src/gossip/wire/descriptors.ts";
 import { makeResponse } from "../../src/gossip/wire/messages.ts";
 import { dialledNode, dials, forwardFrom } from "./conversation.ts";
-import { addressOf, descriptor, info, quiet, second, TestNode } from "./support.ts";
-
-const stored = (...addresses: string[]): BootstrapStorage & { addresses: readonly string[] } => ({
-  addresses,
-  read() {
-    return this.addresses;
-  },
-  write(written) {
-    this.addresses = [...written];
-  },
-});
+import { addressOf, descriptor, info, MemoryStorage, quiet, second, TestNode } from "./support.ts";
 
 /** The `node:` info of a node as one hop away tells it. */
 const nodeInfo = (nodeId: number, address = addressOf(nodeId)) => {
@@ -29,7 +19,7 @@ describe("H1: a node that restarts with its stored addresses", () => {
   test("dials them if it has no other address", () => {
     const node = new TestNode();
     node.gossip.start([]);
-    node.gossip.setStorage(stored(addressOf(5)));
+    node.gossip.setStorage(new MemoryStorage(addressOf(5)));
     node.environment.advance(1.5 * second);
     expect(dials(node)).toEqual([addressOf(5)]);
   });
@@ -37,7 +27,7 @@ describe("H1: a node that restarts with its stored addresses", () => {
   test("dials the second of several stored addresses first, after the join list", () => {
     const node = new TestNode();
     node.gossip.start([addressOf(2)]);
-    node.gossip.setStorage(stored(addressOf(5), addressOf(6), addressOf(7)));
+    node.gossip.setStorage(new MemoryStorage(addressOf(5), addressOf(6), addressOf(7)));
     for (let seconds = 0; seconds < 5; seconds++) {
       node.environment.advance(second);
       node.lastDialled.handler.closed("nobody there");
@@ -48,7 +38,7 @@ describe("H1: a node that restarts with its stored addresses", () => {
   test("ignores a stored address that is also in the join list", () => {
     const node = new TestNode({ options: { ...quiet, stallInterval: Number.POSITIVE_INFINITY } });
     node.gossip.start([addressOf(2)]);
-    node.gossip.setStorage(stored(addressOf(2)));
+    node.gossip.setStorage(new MemoryStorage(addressOf(2)));
     node.environment.advance(0.5 * second);
     node.lastDialled.handler.closed("nobody there");
     expect(dials(node)).toEqual([addressOf(2)]);
@@ -70,7 +60,7 @@ describe("H3: the first time that a node is not stalled", () => {
   }
 
   test("it stores the nodes it knows in place of its join list", () => {
-    const storage = stored("old:1");
+    const storage = new MemoryStorage("old:1");
     joined(storage);
     expect([...storage.addresses].sort()).toEqual([addressOf(2), addressOf(3)]);
   });
@@ -86,7 +76,7 @@ describe("H3: the first time that a node is not stalled", () => {
       }
       return [...new Set(dials(node).slice(before))].sort();
     };
-    expect(redialled(stored("old:1"))).toEqual([addressOf(2), addressOf(3)]);
+    expect(redialled(new MemoryStorage("old:1"))).toEqual([addressOf(2), addressOf(3)]);
     expect(redialled(null)).toEqual([addressOf(2), addressOf(3), "seed:1", "wrong:1"]);
   });
 });

@@ -35,9 +35,8 @@ describe("B.13: the counters of a node", () => {
     const node = new TestNode({ options: { ...quiet, minPeers: 1 } });
     node.accept(requestFrom(2));
     node.accept(requestFrom(3));
-    expect([node.gossip.server.metrics, node.gossip.status().server.metrics].map((m) => m.connectionsRefused)).toEqual([
-      1, 1,
-    ]);
+    expect(node.gossip.server.metrics.connectionsRefused).toBe(1);
+    expect(node.gossip.status().server.metrics.connectionsRefused).toBe(1);
   });
 });
 

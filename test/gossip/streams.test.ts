@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { StampList } from "../../src/gossip/wire/message-stamps.ts";
-import { makeRequest, makeResponse } from "../../src/gossip/wire/messages.ts";
+import { makeResponse } from "../../src/gossip/wire/messages.ts";
 import {
   connectedNode,
   deltas,
@@ -31,16 +31,13 @@ describe("a server", () => {
     const { originStamp } = node.gossip.store.get("a")!;
     node.gossip.addInfo("b", zero, 0);
     const stamps = new StampList([[1, originStamp]]);
-    expect(deltas(node.accept(makeRequest({ ...requestFrom(2), stamps })))).toEqual([["b"], []]);
+    expect(deltas(node.accept(requestFrom(2, { stamps })))).toEqual([["b"], []]);
   });
 
   test("V3: assumes that the client has all infos older than those sent to it from the same origin", () => {
     const node = new TestNode();
     const stream = node.accept(requestFrom(2));
-    for (const [key, originStamp] of [
-      ["new", 65],
-      ["old", 55],
-    ] as const) {
+    for (const [key, originStamp] of Object.entries({ new: 65, old: 55 })) {
       node.gossip.store.combineList([info({ key, nodeId: 3, originStamp })], 4);
       node.environment.settle();
     }
@@ -56,9 +53,8 @@ describe("a server", () => {
 
   test("V4.6: keeps the stamps that a later Request omits", () => {
     const node = new TestNode();
-    const knowing = (entries: [number, number][]) => makeRequest({ ...requestFrom(2), stamps: new StampList(entries) });
-    const stream = node.accept(knowing([[3, 60]]));
-    stream.handler.received(knowing([]));
+    const stream = node.accept(requestFrom(2, { stamps: new StampList([[3, 60]]) }));
+    stream.handler.received(requestFrom(2));
     node.gossip.store.combineList([info({ key: "old", nodeId: 3, originStamp: 55 })], 4);
     node.gossip.store.combineList([info({ key: "new", nodeId: 3, originStamp: 65 })], 4);
     node.environment.settle();
@@ -90,9 +86,8 @@ describe("a client", () => {
 
   test("L2: stores the infos that come with a forward before following it", () => {
     const { node, stream } = connectedNode();
-    const alternate = { nodeId: 5, address: addressOf(5) };
     const delta = [info({ key: "a", nodeId: 2, value: madeAt("a", "", 1) })];
-    node.receive(stream, makeResponse({ kind: "response-forward", nodeId: 2, alternate, delta }));
+    node.receive(stream, makeResponse({ ...forwardFrom(2, 5), delta }));
     expect([node.gossip.store.get("a") !== undefined, dials(node).at(-1)]).toEqual([true, addressOf(5)]);
   });
 

@@ -13,6 +13,7 @@ import type { ExtensionSettings } from "../../src/gossip/extension/extension.ts"
 import { Gossip } from "../../src/gossip/gossip.ts";
 import { type Dialect, Info, type InfoFields } from "../../src/gossip/info.ts";
 import { Key } from "../../src/gossip/keys.ts";
+import type { BootstrapStorage } from "../../src/gossip/peers/bootstrap-addresses.ts";
 import type { PolicyFactory } from "../../src/gossip/policy/policy.ts";
 import type { GossipOptions } from "../../src/gossip/releases/options.ts";
 import { releases } from "../../src/gossip/releases/versions.ts";
@@ -242,6 +243,24 @@ export class FakeEnvironment implements Environment {
   }
 }
 
+export class MemoryStorage implements BootstrapStorage {
+  addresses: readonly string[];
+  writes = 0;
+
+  constructor(...addresses: string[]) {
+    this.addresses = addresses;
+  }
+
+  read(): readonly string[] {
+    return this.addresses;
+  }
+
+  write(addresses: Iterable<string>): void {
+    this.addresses = [...addresses];
+    this.writes++;
+  }
+}
+
 export const addressOf = (id: number) => `host${id}:26257`;
 
 export class TestNode {
@@ -305,9 +324,9 @@ export class TestNode {
     this.environment.settle();
   }
 
-  /** Publishes a value without expiry, and lets the node pass it on. */
-  publish(key: string, data: Uint8Array = new Uint8Array(16)): void {
-    this.gossip.addInfo(key, data, 0);
+  /** Publishes a value, by default without expiry, and lets the node pass it on. */
+  publish(key: string, data: Uint8Array = new Uint8Array(16), ttl = 0): void {
+    this.gossip.addInfo(key, data, ttl);
     this.environment.settle();
   }
 

@@ -3,20 +3,18 @@ import { expect, test } from "vitest";
 import { compareUtf8, fieldLength, utf8Length, varintLength } from "../../src/gossip/wire/varint.ts";
 import fc, { cases } from "../property.ts";
 
-const whole = fc.oneof(
+const drawn = fc.oneof(
   fc.nat(300),
   fc.integer({ min: 0, max: 53 }).chain((bits) => fc.integer({ min: -2, max: 2 }).map((off) => 2 ** bits + off)),
   fc.maxSafeNat(),
 );
+const whole = drawn.filter((value) => value >= 0 && Number.isSafeInteger(value));
 
 test("varintLength agrees with protobufjs", async () => {
   await fc.assert(
-    fc.property(
-      whole.filter((value) => value >= 0 && Number.isSafeInteger(value)),
-      (value) => {
-        expect(varintLength(value)).toBe(new protobuf.Writer().uint64(value).finish().length);
-      },
-    ),
+    fc.property(whole, (value) => {
+      expect(varintLength(value)).toBe(new protobuf.Writer().uint64(value).finish().length);
+    }),
   );
   await fc.assert(
     fc.property(fc.integer({ max: -1 }), (value) => {
@@ -56,18 +54,8 @@ test("utf8Length is the number of UTF-8 bytes", async () => {
 });
 
 test("utf8Length counts a lone surrogate as the replacement character", () => {
-  for (const value of [
-    "\ud800",
-    "\udc00",
-    "\ud800a",
-    "\udc00\ud800",
-    "a\ud83d",
-    "a\udc00",
-    "\udc00\udc00",
-    "\ue000\udc00",
-  ]) {
-    expect(utf8Length(value)).toBe(bytesOf(value).length);
-  }
+  const lone = ["\ud800", "\udc00", "\ud800a", "\udc00\ud800", "a\ud83d", "a\udc00", "\udc00\udc00", "\ue000\udc00"];
+  for (const value of lone) expect(utf8Length(value)).toBe(bytesOf(value).length);
 });
 
 test("compareUtf8 compares like the UTF-8 bytes", async () => {

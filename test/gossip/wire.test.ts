@@ -7,6 +7,7 @@ import { makeRequest, makeResponse, type Request, type Response } from "../../sr
 import { lookupMessage } from "../../src/gossip/wire/proto.ts";
 import { Codec } from "../../src/gossip/wire/wire.ts";
 import fc, { cases } from "../property.ts";
+import { golden } from "./golden-vectors.ts";
 import {
   arbitraryInfo,
   arbitraryNodeId,
@@ -47,19 +48,9 @@ const sentinel = (dialect: Dialect) =>
 
 describe("A.3 golden vectors: bytes and computed length", () => {
   const requests: [string, number, Request, string][] = [
-    [
-      "G1",
-      44,
-      firstRequest(1, { address, clusterId: zero }),
-      "080112160a03746370120f3132372e302e302e313a32363235372a1000000000000000000000000000000000",
-    ],
-    ["G2", 24, firstRequest(0, { address: "", clusterId: zero }), "12040a0012002a1000000000000000000000000000000000"],
-    [
-      "G3",
-      72,
-      firstRequest(1, { address, clusterId }, stampsOf({ 2: 2000, 1: 1 })),
-      "080112160a03746370120f3132372e302e302e313a32363235371a0c0801108180e4d2ccdce99d151a0c080210d08fe4d2ccdce99d152a1000112233445566778899aabbccddeeff",
-    ],
+    ["G1", 44, firstRequest(1, { address, clusterId: zero }), golden.G1],
+    ["G2", 24, firstRequest(0, { address: "", clusterId: zero }), golden.G2],
+    ["G3", 72, firstRequest(1, { address, clusterId }, stampsOf({ 2: 2000, 1: 1 })), golden.G3],
   ];
   test.each(requests)("%s", (_, length, request, bytes) => {
     const codec = new Codec("v2");
@@ -68,14 +59,10 @@ describe("A.3 golden vectors: bytes and computed length", () => {
     expect(plainRequest(codec.decodeRequest(fromHex(bytes), "request-first"))).toEqual(plainRequest(request));
   });
 
+  const alternate = { address: "127.0.0.1:26259", nodeId: 3 };
   const responses: [string, number, Response, string][] = [
-    ["G4", 8, makeResponse({ kind: "response-first", nodeId: 2 }), "080212040a001200"],
-    [
-      "G6",
-      34,
-      makeResponse({ kind: "response-forward", nodeId: 2, alternate: { address: "127.0.0.1:26259", nodeId: 3 } }),
-      "080212040a0012001a160a03746370120f3132372e302e302e313a32363235392003",
-    ],
+    ["G4", 8, makeResponse({ kind: "response-first", nodeId: 2 }), golden.G4],
+    ["G6", 34, makeResponse({ kind: "response-forward", nodeId: 2, alternate }), golden.G6],
   ];
   test.each(responses)("%s", (_, length, response, bytes) => {
     const codec = new Codec("v2");
@@ -86,32 +73,12 @@ describe("A.3 golden vectors: bytes and computed length", () => {
 
   const clusterIdInfo = published("cluster-id", clusterId, { ttlStamp: never, nodeId: 1 });
   const clients = published("gossip-clients:2", Buffer.from("3,1,4"), { ttlStamp: 4_000_000_000, nodeId: 2 });
-  const sentinelBytes =
-    "0a230a15982b63bc0300112233445566778899aabbccddeeff120a088080e4d2ccdce99d15108180e4d2ccdce99d1518809ac6b4dddce99d15";
   const infos: [string, number, Info, Dialect, string][] = [
-    ["G8", 59, sentinel("v2"), "v2", `${sentinelBytes}2801`],
-    ["G9", 63, sentinel("v2").relayed(1), "v2", `${sentinelBytes}200128013001`],
-    [
-      "G9v1",
-      65,
-      sentinel("v1").relayed(1),
-      "v1",
-      "0a250a15982b63bc0300112233445566778899aabbccddeeff120c088080e4d2ccdce99d151000108180e4d2ccdce99d1518809ac6b4dddce99d15200128013001",
-    ],
-    [
-      "G16",
-      59,
-      clusterIdInfo,
-      "v2",
-      "0a230a157c3c300b0300112233445566778899aabbccddeeff120a088080e4d2ccdce99d15108180e4d2ccdce99d1518ffffffffffffffff7f2801",
-    ],
-    [
-      "G17",
-      48,
-      clients,
-      "v2",
-      "0a180a0a1a1919d403332c312c34120a088080e4d2ccdce99d15108180e4d2ccdce99d151880d090c6dbdce99d152802",
-    ],
+    ["G8", 59, sentinel("v2"), "v2", golden.G8],
+    ["G9", 63, sentinel("v2").relayed(1), "v2", golden.G9],
+    ["G9v1", 65, sentinel("v1").relayed(1), "v1", golden.G9v1],
+    ["G16", 59, clusterIdInfo, "v2", golden.G16],
+    ["G17", 48, clients, "v2", golden.G17],
   ];
   test.each(infos)("%s", (_, length, info, dialect, bytes) => {
     const codec = new Codec(dialect);
@@ -121,16 +88,14 @@ describe("A.3 golden vectors: bytes and computed length", () => {
   });
 
   test("G19, a recorded message: is decoded, measured and encoded again", () => {
-    const bytes =
-      "0a1d0a0d18758d9903000000000000000f120c08b0858ac188f0a29314100010c1bd8ac188f0a2931418b0c5ecc6ebd8a393142001280a300a";
     const codec = new Codec("v1");
-    const info = decodeInfo(codec, "127.0.0.1:36490", fromHex(bytes));
+    const info = decodeInfo(codec, "127.0.0.1:36490", fromHex(golden.G19));
     expect([info.nodeId, info.hops, info.peerId, info.length]).toEqual([10, 1, 10, 57]);
     expect(nanosecondsSince1970(info.originStamp)).toBe(1_452_001_314_029_608_641n);
     expect(info.originStamp).toBeGreaterThan(info.value.time);
     expect(later(info.value.time, 3_600_000_000_000)).toBe(info.ttlStamp);
     expect(hex(info.value.bytes)).toBe(hex(encodeValue("127.0.0.1:36490", fromHex("000000000000000f"))));
-    expect(hex(encodeInfo(codec, info))).toBe(bytes);
+    expect(hex(encodeInfo(codec, info))).toBe(golden.G19);
   });
 });
 

@@ -12,7 +12,7 @@ const admitted = { peerId: 2, address: "b" };
 const info = { key: "k", origin: 1, from: 0, since: 7 };
 
 /** The checked form of these members, and the messages of its failures. */
-function guarded(own: unknown) {
+function guarded(own: unknown, otherFacts: object = {}) {
   const failures: string[] = [];
   const facts = {
     options: current,
@@ -22,6 +22,7 @@ function guarded(own: unknown) {
     nodeId: () => 1,
     addressOf: () => "own:1",
     isDialled: (address: string) => address === "dialled:1",
+    ...otherFacts,
   } as unknown as NodeFacts;
   const given = { name: "own", start: () => own as Partial<Policy> };
   const policy = customPolicy(given, {}, (error) => failures.push((error as Error).message))(facts);
@@ -100,9 +101,7 @@ test("P5: a shortcut is dialled only where there is no connection, and at most e
   const toward = (address: string) => guarded({ shortcut: () => address }).policy;
   expect(["own:1", "dialled:1", "b"].map((address) => toward(address).shortcut())).toEqual([null, null, null]);
   let now = 0;
-  const facts = { options: current, elapsed: () => now, nodeId: () => 1, addressOf: () => null };
-  const node = { ...facts, isDialled: () => false, admitted: () => [] } as unknown as NodeFacts;
-  const policy = customPolicy({ name: "own", start: () => ({ shortcut: () => "a:1" }) }, {}, () => {})(node);
+  const { policy } = guarded({ shortcut: () => "a:1" }, { elapsed: () => now, addressOf: () => null });
   const answers = [0, 99 * ms, 100 * ms].map((time) => {
     now = time;
     return policy.shortcut();
@@ -112,9 +111,7 @@ test("P5: a shortcut is dialled only where there is no connection, and at most e
 
 test("P5: without a shortcut of its own, a policy takes the shipped ones, which need no pause", () => {
   const distant = { mostHops: () => 9, mostDistant: () => ({ nodeId: 2, hops: 9 }), hasOutgoingSpace: () => true };
-  const facts = { options: current, elapsed: () => 0, nodeId: () => 1, addressOf, isDialled: () => false };
-  const node = { ...facts, ...distant, admitted: () => [] } as unknown as NodeFacts;
-  const policy = customPolicy({ name: "own", start: () => ({}) }, {}, () => {})(node);
+  const { policy } = guarded({}, { ...distant, addressOf });
   expect([policy.shortcut(), policy.shortcut()]).toEqual([addressOf(2), addressOf(2)]);
 });
 

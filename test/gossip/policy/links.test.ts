@@ -5,7 +5,7 @@ import { emptyDelta } from "../../../src/gossip/store/records/info-table.ts";
 import { StampList } from "../../../src/gossip/wire/message-stamps.ts";
 import type { Request } from "../../../src/gossip/wire/messages.ts";
 import fc, { cases, endless } from "../../property.ts";
-import { responseFrom } from "../conversation.ts";
+import { dials, responseFrom } from "../conversation.ts";
 import { addressOf, second, TestNode } from "../support.ts";
 import { announcing, clientOf, current, infoOf, ms, nodeWith, pacedBy } from "./support.ts";
 
@@ -243,11 +243,9 @@ test("P5: a new peer is dialled at the next review, a failed one in the next rou
   expect([after(199), after(1)]).toEqual([[], [2]]);
   node.lastDialled.handler.closed("refused");
   peers = [addressOf(2), addressOf(3)];
-  expect([after(0), after(999), after(1)]).toEqual([
-    [2, 3],
-    [2, 3],
-    [2, 3, 2],
-  ]);
+  expect(after(0)).toEqual([2, 3]);
+  expect(after(999)).toEqual([2, 3]);
+  expect(after(1)).toEqual([2, 3, 2]);
   node.lastDialled.handler.opened();
   node.lastDialled.handler.received(responseFrom(2));
   after(200);
@@ -279,9 +277,8 @@ test("P5: a node dials neither itself nor a peer that has dialled it, until that
   const caller = clientOf(node, 2);
   peers = [1, 2, 3].map(addressOf);
   node.environment.advance(1000 * ms);
-  const dialled = () => node.environment.dialled.map(({ address }) => address);
-  expect(dialled()).toEqual([addressOf(3)]);
+  expect(dials(node)).toEqual([addressOf(3)]);
   caller.stream.handler.closed(null);
   node.environment.advance(1000 * ms);
-  expect(dialled()).toEqual([addressOf(3), addressOf(2)]);
+  expect(dials(node)).toEqual([addressOf(3), addressOf(2)]);
 });
