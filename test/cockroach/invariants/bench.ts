@@ -113,11 +113,8 @@ export class Bench {
   store(id: number, source: Info, fields: Partial<InfoFields> = {}): void {
     const { key, value, originStamp, ttlStamp, nodeId, hops } = source;
     const peerId = source.peerId === 0 ? nodeId : source.peerId;
-    this.probe.stored(
-      this.time,
-      id,
-      info({ key, value, originStamp, ttlStamp, nodeId, hops: hops + 1, peerId, ...fields }),
-    );
+    const copy = info({ key, value, originStamp, ttlStamp, nodeId, hops: hops + 1, peerId, ...fields });
+    this.probe.stored(this.time, id, copy);
   }
 
   stream(from: number, to: number): readonly [End, End] {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { agreement } from "../../../src/cockroach/invariants/agreement.ts";
 import { convergence } from "../../../src/cockroach/invariants/convergence.ts";
 import type { Message } from "../../../src/cockroach/invariants/ledger.ts";
 import { OverlayChecks } from "../../../src/cockroach/invariants/overlay-checks.ts";
@@ -24,68 +25,58 @@ function answered(b: Bench, delta: readonly Info[] = [], from = 1, to = 2) {
   return ends;
 }
 
-function accept(b: Bench, id: number, peerId: number): void {
-  b.event(id, { type: "accepted", peerId });
-  b.node(id).in.ids.push(peerId);
+function accept(b: Bench, id: number, ...peerIds: number[]): void {
+  for (const peerId of peerIds) {
+    b.event(id, { type: "accepted", peerId });
+    b.node(id).in.ids.push(peerId);
+  }
 }
 
-/** For each invariant a trace, true but for one thing. */
-const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
-  "time never goes back": [
-    (b) => {
-      b.publish(1, "a");
-      b.pass(-1);
-      b.publish(1, "b");
-    },
-  ],
-  "only live nodes act": [
-    (b) => {
-      b.probe.nodeDown!(b.time, 1);
-      b.publish(1, "a");
-    },
-  ],
+/** A trace, true but for one thing. */
+type Lie = (b: Bench) => void;
 
-  "paused nodes do nothing": [
-    (b) => {
-      b.probe.paused!(b.time, 1);
-      b.publish(1, "a");
-    },
-  ],
+const lies: Readonly<Record<Invariant, Lie | readonly Lie[]>> = {
+  "time never goes back": (b) => {
+    b.publish(1, "a");
+    b.pass(-1);
+    b.publish(1, "b");
+  },
+  "only live nodes act": (b) => {
+    b.probe.nodeDown!(b.time, 1);
+    b.publish(1, "a");
+  },
 
-  "stamps follow value times": [(b) => b.publish(1, "a", { originStamp: 7 })],
-  "fresher replaces": [
-    (b) => {
-      b.publish(1, "a");
-      b.publish(1, "a", { value: { bytes: new Uint8Array(5), time: 7 } });
-    },
-  ],
-  "origin stamps increase": [
-    (b) => {
-      b.publish(1, "a", { originStamp: 9 * second });
-      b.publish(1, "b");
-    },
-  ],
-  "published alive": [(b) => b.publish(1, "a", { ttlStamp: 7 })],
-  "stored infos come from messages": [(b) => b.store(1, b.publish(2, "a"))],
-  "one more hop per relay": [(b) => relayed(b, { hops: 2 })],
-  "peer id": [(b) => relayed(b, { peerId: 3 })],
-  "relayed unchanged": [(b) => relayed(b, { ttlStamp: 9 * second })],
-  "expires only in transit": [
-    (b) => {
-      const ends = opened(b);
-      const sent = b.publish(2, "a");
-      const expired = info({ key: "a", nodeId: 2, value: sent.value, ttlStamp: 7 });
-      b.take(ends[0], withDelta(b.send(ends[1], "response-first", { delta: [sent] }), [expired]));
-      b.store(1, expired);
-    },
-  ],
-  "high-water": [
-    (b) => {
-      b.node(1).highWater = () => 7;
-      b.publish(1, "a");
-      b.end();
-    },
-  ],
+  "paused nodes do nothing": (b) => {
+    b.probe.paused!(b.time, 1);
+    b.publish(1, "a");
+  },
+
+  "stamps follow value times": (b) => b.publish(1, "a", { originStamp: 7 }),
+  "fresher replaces": (b) => {
+    b.publish(1, "a");
+    b.publish(1, "a", { value: { bytes: new Uint8Array(5), time: 7 } });
+  },
+  "origin stamps increase": (b) => {
+    b.publish(1, "a", { originStamp: 9 * second });
+    b.publish(1, "b");
+  },
+  "published alive": (b) => b.publish(1, "a", { ttlStamp: 7 }),
+  "stored infos come from messages": (b) => b.store(1, b.publish(2, "a")),
+  "one more hop per relay": (b) => relayed(b, { hops: 2 }),
+  "peer id": (b) => relayed(b, { peerId: 3 }),
+  "relayed unchanged": (b) => relayed(b, { ttlStamp: 9 * second }),
+  "expires only in transit": (b) => {
+    const ends = opened(b);
+    const sent = b.publish(2, "a");
+    const expired = info({ key: "a", nodeId: 2, value: sent.value, ttlStamp: 7 });
+    b.take(ends[0], withDelta(b.send(ends[1], "response-first", { delta: [sent] }), [expired]));
+    b.store(1, expired);
+  },
+  "high-water": (b) => {
+    b.node(1).highWater = () => 7;
+    b.publish(1, "a");
+    b.end();
+  },
   prefix: [
     (b) => {
       const [old, young] = [b.publish(2, "a"), b.publish(2, "b")];
@@ -106,7 +97,7 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
     },
   ],
 
-  sender: [(b) => b.send(b.stream(1, 2)[0], "request-first", { sender: 3 })],
+  sender: (b) => b.send(b.stream(1, 2)[0], "request-first", { sender: 3 }),
   "received in order": [
     (b) => b.take(b.stream(1, 2)[1], b.send(b.stream(1, 2)[0], "request-first")),
     (b) => {
@@ -127,15 +118,15 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
       b.end(20);
     },
   ],
-  "first Request": [(b) => b.send(b.stream(1, 2)[0], "request-delta", { delta: [b.publish(1, "a")] })],
+  "first Request": (b) => b.send(b.stream(1, 2)[0], "request-delta", { delta: [b.publish(1, "a")] }),
   "no empty delta": [
     (b) => b.send(b.stream(1, 2)[0], "request-first", { delta: [b.publish(1, "a")] }),
     (b) => b.send(answered(b)[0], "request-delta"),
     (b) => b.send(answered(b)[1], "response-delta"),
   ],
-  "no delta": [(b) => b.send(opened(b)[1], "response-ack", { delta: [b.publish(2, "a")] })],
-  identity: [(b) => b.send(b.stream(1, 2)[0], "request-first", { identity: null })],
-  "first send waits": [(b) => b.send(opened(b)[0], "request-delta", { delta: [b.publish(1, "a")] })],
+  "no delta": (b) => b.send(opened(b)[1], "response-ack", { delta: [b.publish(2, "a")] }),
+  identity: (b) => b.send(b.stream(1, 2)[0], "request-first", { identity: null }),
+  "first send waits": (b) => b.send(opened(b)[0], "request-delta", { delta: [b.publish(1, "a")] }),
   "one acknowledgement per Request": [
     (b) => b.send(answered(b)[1], "response-ack"),
     (b) => {
@@ -172,21 +163,17 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
     (b) => b.send(opened(b)[1], "response-forward", { alternate: 2 }),
     (b) => b.send(opened(b)[1], "response-forward", { alternate: 1 }),
   ],
-  "forward to a peer": [(b) => b.send(opened(b)[1], "response-forward", { alternate: 3 })],
-  "sends what it holds": [(b) => b.send(opened(b)[1], "response-first", { delta: [b.publish(3, "a")] })],
-  "sends nothing expired": [
-    (b) => {
-      const info = b.publish(2, "a", { ttlStamp: 1.5 * second });
-      b.pass(1);
-      b.send(opened(b)[1], "response-first", { delta: [info] });
-    },
-  ],
-  ratchet: [
-    (b) => {
-      const info = b.publish(2, "a");
-      b.send(answered(b, [info])[1], "response-delta", { delta: [info] });
-    },
-  ],
+  "forward to a peer": (b) => b.send(opened(b)[1], "response-forward", { alternate: 3 }),
+  "sends what it holds": (b) => b.send(opened(b)[1], "response-first", { delta: [b.publish(3, "a")] }),
+  "sends nothing expired": (b) => {
+    const info = b.publish(2, "a", { ttlStamp: 1.5 * second });
+    b.pass(1);
+    b.send(opened(b)[1], "response-first", { delta: [info] });
+  },
+  ratchet: (b) => {
+    const info = b.publish(2, "a");
+    b.send(answered(b, [info])[1], "response-delta", { delta: [info] });
+  },
   "deltas lack nothing": [
     (b) => {
       b.publish(2, "a");
@@ -203,27 +190,21 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
       b.send(ends[1], "response-delta", { delta: [b.publish(2, "b")] });
     },
   ],
-  "deltas have nothing extra": [
-    (b) => {
-      answered(b, [b.publish(2, "a")]);
-      b.send(answered(b)[0], "request-delta", { delta: [b.ledger.nodes.get(1)!.infos.get("a")!] });
-    },
-  ],
-  "sends every info in time": [
-    (b) => {
-      const ends = opened(b);
-      const messages = [b.send(ends[1], "response-first"), b.send(ends[1], "response-ack")];
-      for (const message of messages) b.take(ends[0], message);
-      b.publish(2, "a");
-      b.end(3);
-    },
-  ],
-  "stamps never decrease": [
-    (b) => {
-      const ends = answered(b, [b.publish(2, "a")]);
-      b.send(ends[1], "response-delta", { delta: [b.publish(2, "b")], stamps: [[2, 7]] });
-    },
-  ],
+  "deltas have nothing extra": (b) => {
+    answered(b, [b.publish(2, "a")]);
+    b.send(answered(b)[0], "request-delta", { delta: [b.ledger.nodes.get(1)!.infos.get("a")!] });
+  },
+  "sends every info in time": (b) => {
+    const ends = opened(b);
+    const messages = [b.send(ends[1], "response-first"), b.send(ends[1], "response-ack")];
+    for (const message of messages) b.take(ends[0], message);
+    b.publish(2, "a");
+    b.end(3);
+  },
+  "stamps never decrease": (b) => {
+    const ends = answered(b, [b.publish(2, "a")]);
+    b.send(ends[1], "response-delta", { delta: [b.publish(2, "b")], stamps: [[2, 7]] });
+  },
   "own stamps": [
     (b) => {
       b.publish(1, "a");
@@ -235,28 +216,18 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
     },
   ],
 
-  "loopback uncounted": [(b) => accept(b, 1, 1)],
-  "one place per node": [
-    (b) => {
-      accept(b, 1, 2);
-      accept(b, 1, 2);
-    },
-  ],
-  "admits only with free space": [
-    (b) => {
-      b.show(1, { in: { maxSize: 1 } });
-      accept(b, 1, 2);
-      accept(b, 1, 3);
-    },
-  ],
-  "leaves only after admission": [(b) => b.event(1, { type: "left", peerId: 2 })],
-  "duplicates are of peers": [(b) => b.event(1, { type: "duplicate", peerId: 2 })],
-  "refuses only when full": [
-    (b) => {
-      accept(b, 1, 2);
-      b.event(1, { type: "refused", peerId: 3, alternateId: 2 });
-    },
-  ],
+  "loopback uncounted": (b) => accept(b, 1, 1),
+  "one place per node": (b) => accept(b, 1, 2, 2),
+  "admits only with free space": (b) => {
+    b.show(1, { in: { maxSize: 1 } });
+    accept(b, 1, 2, 3);
+  },
+  "leaves only after admission": (b) => b.event(1, { type: "left", peerId: 2 }),
+  "duplicates are of peers": (b) => b.event(1, { type: "duplicate", peerId: 2 }),
+  "refuses only when full": (b) => {
+    accept(b, 1, 2);
+    b.event(1, { type: "refused", peerId: 3, alternateId: 2 });
+  },
   "mutual connections": [
     (b) => {
       accept(b, 1, 2);
@@ -289,38 +260,30 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
     },
   ],
   limit: [(b) => ending(b, { out: { maxSize: 4 } }), (b) => ending(b, { in: { maxSize: 4 } })],
-  "limit kept": [
-    (b) => {
-      b.show(1, { in: { maxSize: 5 } });
-      for (const peerId of [2, 3, 4, 5]) accept(b, 1, peerId);
-      ending(b, { in: { maxSize: 3 } });
-    },
-  ],
-  "never its own peer": [(b) => keepsClient(b, 1)],
-  "the manage loop keeps running": [
-    () => {
-      const b = new Bench({ clientsInterval: 2 * second });
-      b.publish(1, "gossip-clients:1");
-      b.pass(4);
-      opened(b, 2, 1);
-    },
-  ],
-  "culls only when full": [(b) => b.event(1, { type: "culled", peerId: 2 })],
-  "culls the least useful peer": [
-    (b) => {
-      b.show(1, { clients: [2, 3], out: { ids: [2, 3] } });
-      answered(b, [b.publish(2, "a")]);
-      b.show(1, { out: { maxSize: 2 } });
-      b.event(1, { type: "culled", peerId: 2 });
-    },
-  ],
-  "bootstraps only when needed": [
-    (b) => {
-      b.publish(1, "sentinel");
-      b.show(1, { clients: [2, 3], out: { ids: [2, 3] } });
-      b.event(1, { type: "dialled", address: addressOf(3), cause: "bootstrap" });
-    },
-  ],
+  "limit kept": (b) => {
+    b.show(1, { in: { maxSize: 5 } });
+    accept(b, 1, 2, 3, 4, 5);
+    ending(b, { in: { maxSize: 3 } });
+  },
+  "never its own peer": (b) => keepsClient(b, 1),
+  "the manage loop keeps running": () => {
+    const b = new Bench({ clientsInterval: 2 * second });
+    b.publish(1, "gossip-clients:1");
+    b.pass(4);
+    opened(b, 2, 1);
+  },
+  "culls only when full": (b) => b.event(1, { type: "culled", peerId: 2 }),
+  "culls the least useful peer": (b) => {
+    b.show(1, { clients: [2, 3], out: { ids: [2, 3] } });
+    answered(b, [b.publish(2, "a")]);
+    b.show(1, { out: { maxSize: 2 } });
+    b.event(1, { type: "culled", peerId: 2 });
+  },
+  "bootstraps only when needed": (b) => {
+    b.publish(1, "sentinel");
+    b.show(1, { clients: [2, 3], out: { ids: [2, 3] } });
+    b.event(1, { type: "dialled", address: addressOf(3), cause: "bootstrap" });
+  },
   "follows forwards": [
     (b) => b.event(1, { type: "dialled", address: addressOf(3), cause: "forward" }),
     (b) => {
@@ -331,14 +294,12 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
       b.event(1, { type: "dialled", address: addressOf(3), cause: "forward" });
     },
   ],
-  "forgets ended clients": [(b) => keepsClient(b, 4)],
-  "tightens only with free space": [
-    (b) => {
-      b.show(1, { out: { ids: [2, 3, 4, 5] } });
-      b.event(1, { type: "dialled", address: addressOf(5), cause: "tighten" });
-    },
-  ],
-  "tightens only to distant nodes": [(b) => b.event(1, { type: "dialled", address: addressOf(3), cause: "tighten" })],
+  "forgets ended clients": (b) => keepsClient(b, 4),
+  "tightens only with free space": (b) => {
+    b.show(1, { out: { ids: [2, 3, 4, 5] } });
+    b.event(1, { type: "dialled", address: addressOf(5), cause: "tighten" });
+  },
+  "tightens only to distant nodes": (b) => b.event(1, { type: "dialled", address: addressOf(3), cause: "tighten" }),
 
   "announces its policy": [
     (b) => b.send(b.stream(1, 2)[0], "request-first", { stamps: [[0, 7]] }),
@@ -351,27 +312,16 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
     () => onALine().event(2, { type: "dialled", address: addressOf(4), cause: "policy" }),
     () => accept(onALine(), 1, 3),
   ],
-  redials: [
-    () => {
-      const b = onALine();
-      b.event(2, { type: "hung-up", address: addressOf(1), peerId: 1, reason: "closed" });
-      b.end(20);
-    },
-  ],
+  redials: () => {
+    const b = onALine();
+    b.event(2, { type: "hung-up", address: addressOf(1), peerId: 1, reason: "closed" });
+    b.end(20);
+  },
 
   convergence: [
-    (b) => {
-      described(b);
-      converged(b, []);
-    },
-    (b) => {
-      described(b);
-      converged(b, [b.stream(1, 2), b.stream(3, 4)].flat());
-    },
-    (b) => {
-      described(b);
-      converged(b, [b.stream(1, 2), b.stream(3, 4)].flat(), { from: 1, to: 2 });
-    },
+    (b) => converged(described(b), []),
+    (b) => converged(described(b), halves(b)),
+    (b) => converged(described(b), halves(b), { from: 1, to: 2 }),
     (b) => converged(b, connected(b)),
     (b) => {
       described(b);
@@ -415,17 +365,21 @@ function ending(b: Bench, seen: Parameters<Bench["show"]>[1]): void {
   b.end();
 }
 
-/** Every node knows every other. */
-function described(b: Bench): void {
+/** Makes every node know every other. */
+function described(b: Bench): Bench {
   for (const node of b.ledger.nodes.values()) {
     for (const origin of b.ledger.nodes.keys())
       node.infos.set(`node:${origin}`, b.publish(origin, `private:${origin}-${node.id}`));
   }
   b.ledger.versions.clear();
+  return b;
 }
 
 /** One open stream from each node to the next. */
 const connected = (b: Bench) => [b.stream(1, 2), b.stream(2, 3), b.stream(3, 4)].flat();
+
+/** Open streams within {1 2} and {3 4}. */
+const halves = (b: Bench) => [b.stream(1, 2), b.stream(3, 4)].flat();
 
 function converged(
   { ledger, time }: Bench,
@@ -438,7 +392,9 @@ function converged(
   probe.ended!(time + 5 * second);
 }
 
-const all = Object.entries(lies).flatMap(([invariant, each]) => each.map((lie, index) => ({ invariant, index, lie })));
+const all = Object.entries(lies).flatMap(([invariant, each]) =>
+  [each].flat().map((lie, index) => ({ invariant, index, lie })),
+);
 
 it("every invariant has an invalid trace", () => {
   expect(new Set(all.map(({ invariant }) => invariant))).toEqual(new Set(invariantNames));
@@ -456,8 +412,7 @@ it("accepts that a message waits for long behind others that arrive", () => {
   b.pass(15);
   b.take(ends[0], first);
   b.store(1, first.delta[0]!);
-  b.pass(0.5);
-  expect(() => b.end()).not.toThrow();
+  expect(() => b.end(0.5)).not.toThrow();
 });
 
 describe("a value that nodes still lack long after it was published", () => {
@@ -515,13 +470,12 @@ it("accepts a valid trace", () => {
   accept(b, 2, 1);
   b.show(1, { clients: [2], out: { ids: [2] } });
   b.end();
-  described(b);
-  converged(b, connected(b));
+  converged(described(b), connected(b));
   // A cull has just parted it: it has time to find together again.
-  converged(b, [b.stream(1, 2), b.stream(3, 4)].flat(), { from: 2, to: 3 });
+  converged(b, halves(b), { from: 2, to: 3 });
 });
 
-describe("a node whose processor is behind has longer", () => {
+it("a node whose processor is behind has longer, by as much as it is behind", () => {
   const forgetsAfter = (seconds: number) => {
     const b = new Bench();
     b.show(1, { clients: [4], out: { ids: [4] } });
@@ -530,11 +484,8 @@ describe("a node whose processor is behind has longer", () => {
     b.node(1).load.currentBacklog = 3 * second;
     opened(b, 3, 1);
   };
-
-  it("by as much as it is behind", () => {
-    expect(() => forgetsAfter(3.9)).not.toThrow();
-    expect(() => forgetsAfter(4.1)).toThrow("forgets ended clients");
-  });
+  expect(() => forgetsAfter(3.9)).not.toThrow();
+  expect(() => forgetsAfter(4.1)).toThrow("forgets ended clients");
 });
 
 describe("exceptions from the prefix property", () => {
@@ -593,8 +544,7 @@ it("a first Request may wait behind what the previous stream left in the connect
   b.send(ends[0], "request-first");
   for (const end of ends) end.isOpen = false;
   b.send(b.stream(1, 2)[0], "request-first");
-  b.pass(20);
-  expect(() => b.end()).not.toThrow();
+  expect(() => b.end(20)).not.toThrow();
 });
 
 it.each([
@@ -608,4 +558,14 @@ it.each([
   b.show(1, { in: { maxSize: 1 } });
   for (let index = 0; index < given.callers; index++) accept(b, 1, 10 + index);
   expect(() => accept(b, 1, 2)).toThrow("admits only with free space");
+});
+
+it("nodes disagree while one has long hidden an ephemeral value that another reads", () => {
+  const probe = agreement({ versions: new Map(), nodes: new Map(), streams: new Map() }, false);
+  probe.ephemeralChanged(1e9, 1, "k", true);
+  probe.ephemeralChanged(20e9, 2, "k", false);
+  expect(() => probe.ended(21e9)).not.toThrow();
+  expect(() => probe.ended(60e9)).toThrow('nodes 1 and 2 disagree on "k"');
+  probe.stored(61e9, 1, { key: "k" });
+  expect(() => probe.ended(90e9)).not.toThrow();
 });

@@ -1,19 +1,14 @@
 import { expect, test } from "vitest";
 import { invariantsProbe } from "../../../src/cockroach/invariants/invariants-probe.ts";
-import { parseScenario } from "../../../src/scenario/parse.ts";
+import { parseScenario } from "../../../src/index.ts";
 import { record } from "../../simulation/support.ts";
 
-function scenarioOf(...lines: string[]) {
-  return parseScenario({ file: "s.yaml", text: ["name: s", ...lines].join("\n"), read: () => "" });
-}
-
 test("N5: the invariants allow for the original's rounding at 27 nodes", { tags: "slow" }, () => {
-  const scenario = scenarioOf(
-    "duration: 2.5 s",
-    "cluster: { nodes: 27 }",
-    "network: { sites: { latency: 1 ms } }",
-    "expect: { invariants: hold }",
-  );
+  const scenario = parseScenario(`name: s
+duration: 2.5 s
+cluster: { nodes: 27 }
+network: { sites: { latency: 1 ms } }
+expect: { invariants: hold }`);
   const invariants = invariantsProbe(scenario);
   const nodes: { outgoing: { maxSize: number } }[] = [];
   record(scenario, { probes: [...invariants.probes, { nodeUp: (_, __, node) => void nodes.push(node) }] });
