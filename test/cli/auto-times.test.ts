@@ -79,14 +79,8 @@ test.for([
 
 test("compare gives both sides the longer duration, also if `auto` was set for both", () => {
   const later = "workload.0.at=200s";
-  const request = {
-    files: ["s.yaml"],
-    overrides: [later],
-    both: ["duration=auto"],
-    vary: null,
-    metrics: [],
-    seeds: null,
-  };
+  const options = { overrides: [later], both: ["duration=auto"] };
+  const request = { files: ["s.yaml"], vary: null, metrics: [], seeds: null, ...options };
   const sides = readSides(request, { cwd: folderWith({ "s.yaml": text }) });
   const { duration } = parseScenario(text, { set: [later] });
   expect(sides.map(({ loaded }) => loaded.scenario.duration)).toEqual([duration, duration]);

@@ -2,8 +2,17 @@ import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, wr
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { assertScenario } from "../../src/index.ts";
-import { Interrupt } from "../../src/runner/terminal/exit-code.ts";
-import { failingWith, folderWith, gossipsim, inline, mistake, named, simulatorWith, tiny } from "./support.ts";
+import {
+  failingWith,
+  folderWith,
+  gossipsim,
+  inline,
+  interruptedAt,
+  mistake,
+  named,
+  simulatorWith,
+  tiny,
+} from "./support.ts";
 
 const baseline = "reports/baselines/tiny.yaml";
 
@@ -67,9 +76,8 @@ describe("check", () => {
     const table = "reports/baselines/table.txt";
     const head = "scenario seed settings fingerprint events bytes.total settled.time\n";
     const folder = folderWith({ "tiny.yaml": tiny, [table]: `${head}tiny\n` });
-    const missing = await gossipsim(folder, ["check", "tiny.yaml"]);
-    expect(missing).toMatchObject({ code: 2 });
-    expect(missing.err).toContain(`${table}: no baseline of tiny.yaml; record it with: npx gossipsim check`);
+    const missing = await mistake(folder, "check", "tiny.yaml");
+    expect(missing).toContain(`${table}: no baseline of tiny.yaml; record it with: npx gossipsim check`);
     expect(await gossipsim(folder, ["check", "tiny.yaml", "--update"])).toMatchObject({ code: 0 });
     expect(readdirSync(join(folder, "reports/baselines"))).toEqual(["table.txt"]);
     expect(read(folder, table)).toMatch(/\ntiny +1 +[0-9a-f]{8} +[0-9a-f]{16} +\d+ +\d+ +\S+\n$/);
@@ -78,10 +86,8 @@ describe("check", () => {
     expect(code).toBe(1);
     expect(out).toMatch(/\n {2}traffic +payload .*B .*B +\+[\d.]+ %\n/);
     edit(folder, (text) => `${text}<<<<<<< HEAD\n`, table);
-    expect(await gossipsim(folder, ["check", "tiny.yaml"])).toMatchObject({
-      code: 2,
-      err: `gossipsim: ${table}: line 6 does not fit the head of the table\n`,
-    });
+    const damaged = await mistake(folder, "check", "tiny.yaml");
+    expect(damaged).toBe(`gossipsim: ${table}: line 6 does not fit the head of the table\n`);
   });
 
   test("each seed is compared with its own baseline", { tags: "slow" }, async () => {
@@ -256,15 +262,8 @@ describe("baselines are not updated", () => {
 
   test("when the command is interrupted", { tags: "slow" }, async () => {
     const folder = two();
-    const controller = new AbortController();
-    const createSimulator = simulatorWith({
-      simulate: (job, onProgress) => {
-        if (job.scenario.name === "b") controller.abort(new Interrupt("interrupted", 130));
-        return inline.simulate(job, onProgress);
-      },
-    });
-    const args = ["check", "a.yaml", "b.yaml", "--update"];
-    const { code, err } = await gossipsim(folder, args, { interrupted: controller.signal, createSimulator });
+    const io = interruptedAt((job) => job.scenario.name === "b");
+    const { code, err } = await gossipsim(folder, "check a.yaml b.yaml --update", io);
     expect({ code, err }).toEqual({
       code: 130,
       err: "gossipsim: baselines not updated: not all runs finished\ngossipsim: interrupted\n",

@@ -5,17 +5,15 @@ import { hostname } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { withLock } from "../../src/runner/files/lock.ts";
-import { folderWith, gossipsim, put, tiny } from "./support.ts";
+import { folderWith, gossipsim, mistake, put, tiny } from "./support.ts";
 
 const host = createHash("sha256").update(hostname()).digest("hex").slice(0, 8);
 /** The id of a process that has ended. */
 const dead = spawnSync(process.execPath, ["-e", ""]).pid;
 const run = (folder: string, ...args: string[]) => gossipsim(folder, ["run", "tiny.yaml", "--no-charts", ...args]);
 
-describe("the remains of a killed run", () => {
-  test("are removed by the next run that writes to the same folder; files of live processes are not", {
-    tags: "slow",
-  }, async () => {
+describe("the remains of a killed run", { tags: "slow" }, () => {
+  test("are removed by the next run that writes to the same folder; files of live processes are not", async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
     const names = [
       `.tiny.new-${host}-${dead}-0123456789ab`,
@@ -31,9 +29,7 @@ describe("the remains of a killed run", () => {
     expect(readdirSync(join(folder, "reports")).sort()).toEqual([...names.slice(2), "tiny"].sort());
   });
 
-  test("include an earlier report that had been moved aside; it is restored, even if the next run fails", {
-    tags: "slow",
-  }, async () => {
+  test("include an earlier report that had been moved aside; it is restored, even if the next run fails", async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
     await run(folder);
     const report = readFileSync(join(folder, "reports/tiny/report.json"), "utf8");
@@ -75,9 +71,7 @@ describe("a lock", () => {
   test("keeps a second sweep from repeating the same runs", { tags: "slow" }, async () => {
     const folder = folderWith({ "tiny.yaml": `${tiny}sweep: { cluster.nodes: [2, 3] }\n` });
     put(folder, { "reports/tiny-sweep.journal.lock": "process 1 on elsewhere\n" });
-    const { code, out, err } = await gossipsim(folder, ["sweep", "tiny.yaml", "--no-charts", "--quiet"]);
-    expect({ code, out }).toEqual({ code: 2, out: "" });
-    expect(err).toBe(
+    expect(await mistake(folder, "sweep", "tiny.yaml", "--no-charts", "--quiet")).toBe(
       "gossipsim: reports/tiny-sweep.journal is in use by process 1 on elsewhere; wait for it, or choose another --out\n",
     );
   });

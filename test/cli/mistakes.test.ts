@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { folderWith, gossipsim, tiny } from "./support.ts";
+import { folderWith, gossipsim, mistake, tiny } from "./support.ts";
 
 /** Arguments, and the one line that answers them. */
 const mistakes: readonly (readonly [string, string])[] = [
@@ -106,17 +106,14 @@ describe("a user's mistake gives one line on standard error and exit code 2, and
     const folder = badPlace();
     if (line.includes("--out folder")) writeFileSync(join(folder, "folder", "tiny"), "mine");
     const before = readdirSync(folder, { recursive: true });
-    const { code, out, err } = await gossipsim(folder, line.split(" "));
-    expect(err).toBe(`gossipsim: ${message}\n`);
-    expect({ code, out }).toEqual({ code: 2, out: "" });
+    expect(await mistake(folder, ...line.split(" "))).toBe(`gossipsim: ${message}\n`);
     expect(readdirSync(folder, { recursive: true })).toEqual(before);
   });
 });
 
 test("every invalid file is named, and none of the valid ones runs", async () => {
   const folder = badPlace();
-  const { code, out, err } = await gossipsim(folder, ["run", "tiny.yaml", "missing.yaml", "empty.yaml"]);
-  expect({ code, out }).toEqual({ code: 2, out: "" });
+  const err = await mistake(folder, "run", "tiny.yaml", "missing.yaml", "empty.yaml");
   expect(err.trimEnd().split("\n")).toHaveLength(2);
   expect(readdirSync(folder)).not.toContain("reports");
 });

@@ -1,7 +1,7 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { folderWith, gossipsim, tiny } from "./support.ts";
+import { folderWith, gossipsim, mistake, read, tiny } from "./support.ts";
 
 describe("check writes its results as an HTML page", () => {
   const page = "reports/report.html";
@@ -13,7 +13,7 @@ describe("check writes its results as an HTML page", () => {
     const { code, err } = await gossipsim(folder, changed);
     expect(code).toBe(1);
     expect(err).toBe("report: reports/report.html\n");
-    const text = readFileSync(join(folder, page), "utf8");
+    const text = read(folder, page);
     expect(text).toContain("<h1>Check failed. 1 scenario: 1 changed</h1>");
     expect(text).toContain("npx gossipsim run tiny.yaml --seed 1 --set cluster.nodes=3 --open</pre>");
   });
@@ -23,7 +23,7 @@ describe("check writes its results as an HTML page", () => {
     await gossipsim(folder, ["check", "tiny.yaml", "--no-baselines", "--no-html"]);
     await gossipsim(folder, ["check", "tiny.yaml", "--no-baselines", "--reporter", "html=result.html"]);
     expect(existsSync(join(folder, page))).toBe(false);
-    expect(readFileSync(join(folder, "result.html"), "utf8")).toContain("<h1>1 scenario: 1 ok</h1>");
+    expect(read(folder, "result.html")).toContain("<h1>1 scenario: 1 ok</h1>");
   });
 
   test("and a page that cannot be written does not fail the check", async () => {
@@ -40,7 +40,7 @@ test("view writes the same page as run", { tags: "slow" }, async () => {
 expect: { membership.time: { max: 1 s } }
 `;
   const folder = folderWith({ "tiny.yaml": `${tiny}${more}` });
-  const page = () => readFileSync(join(folder, "reports/tiny/report.html"), "utf8");
+  const page = () => read(folder, "reports/tiny/report.html");
   expect(await gossipsim(folder, ["run", "tiny.yaml"])).toMatchObject({ code: 0 });
   const written = page();
   await gossipsim(folder, ["view", "reports/tiny"]);
@@ -48,12 +48,9 @@ expect: { membership.time: { max: 1 s } }
 });
 
 test("view says how to write the page of a comparison again", async () => {
-  const folder = folderWith({ "comparison.json": "{}" });
-  const { code, err } = await gossipsim(folder, ["view", "."]);
-  expect({ code, err }).toEqual({
-    code: 2,
-    err: "gossipsim: .: a comparison without stored figures; its command in summary.md writes them\n",
-  });
+  expect(await mistake(folderWith({ "comparison.json": "{}" }), "view", ".")).toBe(
+    "gossipsim: .: a comparison without stored figures; its command in summary.md writes them\n",
+  );
 });
 
 describe("--open", () => {
@@ -61,7 +58,7 @@ describe("--open", () => {
   function browserIn(folder: string): { path: string; opened: () => string } {
     const [path, note] = [join(folder, "browser"), join(folder, "opened")];
     writeFileSync(path, `#!/bin/sh\necho "$1" > "${note}.new" && mv "${note}.new" "${note}"\n`, { mode: 0o755 });
-    return { path, opened: () => (existsSync(note) ? readFileSync(note, "utf8").trim() : "") };
+    return { path, opened: () => (existsSync(note) ? read(note).trim() : "") };
   }
 
   test.each([
@@ -80,8 +77,7 @@ describe("--open", () => {
     { more: ["--no-html"], problem: "--open shows the page that --no-html leaves out" },
     { more: ["--json"], problem: "--open needs a report to show; with --json, add --out" },
   ])("with $more is a mistake", { tags: "slow" }, async ({ more, problem }) => {
-    const { code, err } = await gossipsim(folderWith(), ["run", "tiny.yaml", "--open", ...more]);
-    expect({ code, err }).toEqual({ code: 2, err: `gossipsim: run: ${problem}\n` });
+    expect(await mistake(folderWith(), "run", "tiny.yaml", "--open", ...more)).toBe(`gossipsim: run: ${problem}\n`);
   });
 
   test("prints the path of the page if there is no browser", { tags: "slow" }, async () => {

@@ -2,8 +2,7 @@ import { existsSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from "
 import { join } from "node:path";
 import { XMLValidator } from "fast-xml-parser";
 import { describe, expect, test } from "vitest";
-import { Interrupt } from "../../src/runner/terminal/exit-code.ts";
-import { folderWith, gossipsim, inline, read, simulatorWith, tiny } from "./support.ts";
+import { folderWith, gossipsim, inline, interruptedAt, read, simulatorWith, tiny } from "./support.ts";
 
 const changed = ["check", "tiny.yaml", "--set", "protocol.batchDelay=10ms"];
 
@@ -140,17 +139,9 @@ describe("contents", () => {
   test("no report, when interrupted", { tags: "slow" }, async () => {
     const folder = await project();
     const before = filesIn(folder);
-    const controller = new AbortController();
-    const createSimulator = simulatorWith({
-      async simulate(job, onProgress) {
-        controller.abort(new Interrupt("interrupted", 130));
-        return inline.simulate(job, onProgress);
-      },
-    });
     const env = { GITHUB_STEP_SUMMARY: join(folder, "summary.md") };
     const args = [...changed, "--set", "seeds=1", "--reporter", "junit=report.xml", "--reporter", "github"];
-    const io = { env, interrupted: controller.signal, createSimulator };
-    const { code, out } = await gossipsim(folder, args, io);
+    const { code, out } = await gossipsim(folder, args, { env, ...interruptedAt(() => true) });
     expect({ code, annotated: out.includes("::") }).toEqual({ code: 130, annotated: false });
     expect(filesIn(folder).filter((file) => !file.startsWith("reports/tiny.interrupted"))).toEqual(before);
   });

@@ -1,11 +1,11 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { UserError } from "../../src/kernel/user-error.ts";
 import type { Report } from "../../src/report/run/report.ts";
 import { Interrupt } from "../../src/runner/terminal/exit-code.ts";
 import type { Simulator } from "../../src/runner/threads/simulator.ts";
-import { failingWith, folderWith, gossipsim, inline, named, put, simulatorWith, tiny } from "./support.ts";
+import { failingWith, folderWith, gossipsim, inline, named, put, read, simulatorWith, tiny } from "./support.ts";
 
 /** What a report consists of, in the order of names, where no charts are drawn. */
 const filesWithoutCharts = ["recording.bin", "report.html", "report.json", "series.csv", "summary.md"];
@@ -23,14 +23,14 @@ describe("the report", () => {
     const files = readdirSync(join(folder, "reports", "tiny"));
     expect(files).toEqual(expect.arrayContaining(["convergence.png", "report.json", "summary.md"]));
     expect(readdirSync(join(folder, "reports"))).toEqual(["tiny"]);
-    const page = readFileSync(join(folder, "reports", "tiny", "summary.md"), "utf8");
+    const page = read(folder, "reports/tiny/summary.md");
     for (const [, picture] of page.matchAll(/!\[.*\]\((.*)\)/g)) expect(files).toContain(picture);
     expect(page).toContain("npx gossipsim run tiny.yaml --seed 1");
   });
 
   test("is byte-identical with messages encoded or counted, and with or without charts", { tags: "slow" }, async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
-    const json = (out: string) => readFileSync(join(folder, out, "tiny", "report.json"), "utf8");
+    const json = (out: string) => read(folder, out, "tiny", "report.json");
     await gossipsim(folder, ["run", "tiny.yaml", "--out", "a", "--no-charts"]);
     await gossipsim(folder, ["run", "tiny.yaml", "--out", "b/", "--wire", "encoded"]);
     expect(json("b")).toBe(json("a"));
@@ -105,17 +105,12 @@ describe("several runs at a time", () => {
         return result;
       },
     });
-    const run = (...jobs: string[]) =>
-      gossipsim(folder, ["run", "tiny.yaml", "--seeds", "5", "--json", ...jobs], { cores: 3, createSimulator });
-    for (const [jobs, expected] of [
-      [["-j2"], 2],
-      [[], 3],
-      [["--jobs", "9"], 5],
-    ] as const) {
+    const mostWith = async (...jobs: string[]) => {
       most = 0;
-      await run(...jobs);
-      expect(most).toBe(expected);
-    }
+      await gossipsim(folder, ["run", "tiny.yaml", "--seeds", "5", "--json", ...jobs], { cores: 3, createSimulator });
+      return most;
+    };
+    expect([await mostWith("-j2"), await mostWith(), await mostWith("--jobs", "9")]).toEqual([2, 3, 5]);
   });
 });
 
@@ -126,7 +121,7 @@ describe("the report folder", () => {
     await gossipsim(folder, ["run", "tiny.yaml", "--seed", "9", "--no-charts"]);
     expect(readdirSync(join(folder, "reports"))).toEqual(["tiny"]);
     expect(readdirSync(join(folder, "reports", "tiny"))).toEqual(filesWithoutCharts);
-    expect(readFileSync(join(folder, "reports", "tiny", "report.json"), "utf8")).toContain('"seed": 9');
+    expect(read(folder, "reports", "tiny", "report.json")).toContain('"seed": 9');
   });
 
   test("a folder with only other files is not touched, and nothing is simulated", { tags: "slow" }, async () => {
@@ -246,7 +241,7 @@ describe("a failed run", () => {
     expect(out).toMatch(/^a: 2 nodes, 2 of 3 seeds, .*\n {2}INCOMPLETE {6}seed 2 failed: an invariant is broken\n/);
     expect(out).toMatch(/\nb: 2 nodes, 3 seeds, /);
     expect(out.match(/INCOMPLETE/g)).toHaveLength(1);
-    const written = (name: string) => readFileSync(join(folder, "reports", name), "utf8");
+    const written = (name: string) => read(folder, "reports", name);
     expect(written("a/summary.md")).toContain("**INCOMPLETE:** seed 2 failed: ");
     const report = JSON.parse(written("a/report.json")) as Report;
     expect(report.runs.map(({ seed }) => seed)).toEqual([1, 3]);
@@ -260,7 +255,7 @@ describe("a failed run", () => {
     await gossipsim(folder, ["run", "a.yaml", "--no-charts"]);
     const { code, out } = await gossipsim(folder, "run a.yaml --seed 2", { createSimulator: failing(broken) });
     expect({ code, out }).toEqual({ code: 3, out: "" });
-    expect(readFileSync(join(folder, "reports/a/report.json"), "utf8")).toContain('"seed": 1,');
+    expect(read(folder, "reports/a/report.json")).toContain('"seed": 1,');
   });
 
   test("--json prints the runs that succeeded", async () => {
@@ -344,10 +339,8 @@ describe("expectations", () => {
     `${tiny}expect: { bytes.total: [{ max: ${max} }, { max: ${max}, to: 1 s }], hops: { max: 9 } }\n`;
 
   test("that are met only appear in the report", { tags: "slow" }, async () => {
-    const { code, out } = await gossipsim(
-      folderWith({ "a.yaml": promising("1 MiB") }),
-      "run a.yaml --no-charts --verbose",
-    );
+    const folder = folderWith({ "a.yaml": promising("1 MiB") });
+    const { code, out } = await gossipsim(folder, "run a.yaml --no-charts --verbose");
     expect(code).toBe(0);
     expect(out).toMatch(/\n {2}✓ payload: .*, at most 1 MiB expected/);
     expect(out.match(/[✓✗]/g)).toEqual(["✓", "✓", "✓"]);
@@ -360,7 +353,7 @@ describe("expectations", () => {
     expect(out).toMatch(/\n {2}✗ payload: 4.03 KiB, at most 100 B expected/);
     expect(out.match(/✗|✓ [\w.]+/g).sort()).toEqual(["✓ hops.max", "✗", "✗"]);
     expect(err).toMatch(/^engine: .*\n$/);
-    expect(readFileSync(join(folder, "reports", "tiny", "summary.md"), "utf8")).toContain(
+    expect(read(folder, "reports/tiny/summary.md")).toContain(
       "**2 of 3 expectations violated**\n\n- payload bytes sent: ",
     );
   });

@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { parquetReadObjects } from "hyparquet";
 import { afterEach, expect } from "vitest";
 import { main } from "../../src/cli/cli.ts";
+import { Interrupt } from "../../src/runner/terminal/exit-code.ts";
 import type { Io } from "../../src/runner/terminal/io.ts";
 import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
 import type { Simulator } from "../../src/runner/threads/simulator.ts";
@@ -111,3 +112,13 @@ export const failingWith = (error: Error, fails: (job: Parameters<Simulator["sim
   simulatorWith({
     simulate: (job, onProgress) => (fails(job) ? Promise.reject(error) : inline.simulate(job, onProgress)),
   });
+
+/** Overrides with which Ctrl-C comes as a run that `isLast` selects begins. */
+export function interruptedAt(isLast: (job: Parameters<Simulator["simulate"]>[0]) => boolean): Partial<Io> {
+  const controller = new AbortController();
+  const simulate: Simulator["simulate"] = (job, onProgress) => {
+    if (isLast(job)) controller.abort(new Interrupt("interrupted", 130));
+    return inline.simulate(job, onProgress);
+  };
+  return { interrupted: controller.signal, createSimulator: simulatorWith({ simulate }) };
+}

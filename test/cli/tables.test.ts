@@ -1,7 +1,7 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { folderWith, gossipsim, parquetRows, tiny } from "./support.ts";
+import { folderWith, gossipsim, parquetRows, read, tiny } from "./support.ts";
 
 /** The only columns with text; the others have plain numbers. */
 const textColumns = ["network.host.up", "protocol.highWaterStamps", "quality", "fingerprint"];
@@ -29,10 +29,8 @@ test.each([
     const files = readdirSync(join(cwd, folder));
     expect(files.filter((file) => /csv|parquet/.test(file))).toEqual([`${name}.csv`, `${name}.parquet`]);
 
-    const [head = [], ...rows] = readFileSync(join(cwd, folder, `${name}.csv`), "utf8")
-      .trimEnd()
-      .split("\n")
-      .map((line) => line.split(","));
+    const lines = read(cwd, folder, `${name}.csv`).trimEnd().split("\n");
+    const [head = [], ...rows] = lines.map((line) => line.split(","));
     // The deprecated columns, which follow `censored`, have swept values as they were written.
     const present = head.includes("censored") ? head.slice(0, head.indexOf("censored")) : head;
     const numbers = present.filter((column) => !textColumns.includes(column));

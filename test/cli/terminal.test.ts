@@ -6,17 +6,15 @@ import { endEstimate } from "../../src/runner/cost/work.ts";
 import { madeReport } from "../report/made-reports.ts";
 import { scenario, second } from "../simulation/support.ts";
 
-describe("colours", () => {
-  test("highlight only the verdicts at the beginning of lines", () => {
-    expect(coloured("ok        quickstart\nVIOLATED  x\n  VIOLATED: y\n  remark   z\nCHANGED   a\n")).toBe(
-      "\x1b[32mok\x1b[39m        quickstart\n\x1b[31mVIOLATED\x1b[39m  x\n  \x1b[31mVIOLATED\x1b[39m: y\n  \x1b[33mremark\x1b[39m   z\n\x1b[33mCHANGED\x1b[39m   a\n",
-    );
-    expect(coloured("  ✓ a\n  ✗ b\n  fault  c\n  fault: d\n")).toBe(
-      "  \x1b[32m✓\x1b[39m a\n  \x1b[31m✗\x1b[39m b\n  \x1b[33mfault\x1b[39m  c\n  fault: d\n",
-    );
-    const plain = '{ "remarks": [] }\nokay then\nall CHANGED\n  "ok": true\n';
-    expect(coloured(plain)).toBe(plain);
-  });
+test("colours highlight only the verdicts at the beginning of lines", () => {
+  expect(coloured("ok        quickstart\nVIOLATED  x\n  VIOLATED: y\n  remark   z\nCHANGED   a\n")).toBe(
+    "\x1b[32mok\x1b[39m        quickstart\n\x1b[31mVIOLATED\x1b[39m  x\n  \x1b[31mVIOLATED\x1b[39m: y\n  \x1b[33mremark\x1b[39m   z\n\x1b[33mCHANGED\x1b[39m   a\n",
+  );
+  expect(coloured("  ✓ a\n  ✗ b\n  fault  c\n  fault: d\n")).toBe(
+    "  \x1b[32m✓\x1b[39m a\n  \x1b[31m✗\x1b[39m b\n  \x1b[33mfault\x1b[39m  c\n  fault: d\n",
+  );
+  const plain = '{ "remarks": [] }\nokay then\nall CHANGED\n  "ok": true\n';
+  expect(coloured(plain)).toBe(plain);
 });
 
 test("texts use the width of the terminal, within limits", () => {

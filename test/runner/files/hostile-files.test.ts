@@ -6,7 +6,7 @@ import { strToU8, zipSync } from "fflate";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { fnv1a } from "../../../src/report/fnv.ts";
-import { folderWith, gossipsim, tiny } from "../../cli/support.ts";
+import { folderWith, gossipsim, mistake, tiny } from "../../cli/support.ts";
 import { collectGarbage } from "../../garbage.ts";
 import { releaseTimeLimit } from "../../machine.ts";
 import fc, { cases } from "../../property.ts";
@@ -109,11 +109,8 @@ describe("hostile files", () => {
     const bad = JSON.parse(text, (key, value) => (key === name ? null : value));
     writeFileSync(join(folder, "bad.json"), JSON.stringify(bad));
     const others = command === "view" ? [] : ["reports/tiny"];
-    const { code, err } = await gossipsim(folder, [command, "bad.json", ...others]);
-    expect({ code, err }).toEqual({
-      code: 2,
-      err: expect.stringContaining(`bad.json: the report is damaged${detail}`),
-    });
+    const err = await mistake(folder, command, "bad.json", ...others);
+    expect(err).toContain(`bad.json: the report is damaged${detail}`);
   });
 
   test("a recording.bin", { tags: "slow" }, async () => {

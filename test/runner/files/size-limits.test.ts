@@ -1,7 +1,7 @@
 import { truncateSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { folderWith, gossipsim, tiny } from "../../cli/support.ts";
+import { folderWith, mistake, tiny } from "../../cli/support.ts";
 
 const sites = (line: string) => tiny.replace("sites: { latency: 1 ms }", `sites: { ${line} }`);
 
@@ -20,9 +20,6 @@ test.each([
   const folder = folderWith({ "x.yaml": text, [file]: "" });
   // It takes no space on the disk.
   truncateSync(join(folder, file), limit * 1024 * 1024 + 1);
-  const { code, err } = await gossipsim(folder, command);
-  expect({ code, err }).toEqual({
-    code: 2,
-    err: expect.stringMatching(new RegExp(`^gossipsim: .*: larger than the limit of ${limit} MiB\n$`)),
-  });
+  const message = new RegExp(`^gossipsim: .*: larger than the limit of ${limit} MiB\n$`);
+  expect(await mistake(folder, ...command)).toMatch(message);
 });

@@ -2,9 +2,8 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { SystemError } from "../../../src/kernel/user-error.ts";
-import { createInlineSimulator } from "../../../src/runner/threads/inline-simulator.ts";
 import type { Simulator } from "../../../src/runner/threads/simulator.ts";
-import { folderWith, gossipsim, read, repository } from "../../cli/support.ts";
+import { folderWith, gossipsim, inline, mistake, read, repository, simulatorWith } from "../../cli/support.ts";
 
 /** The longer the latency, the later is membership complete. */
 const scenario = `name: three
@@ -18,12 +17,11 @@ const args = ["explore", "three.yaml", "--runs", "16", "--shrink", "20", "--no-c
 /** Counts the runs that the journal did not have. After `most` of them, the command breaks off. */
 async function counted(folder: string, command: string[], most = Infinity) {
   let runs = 0;
-  const inner = createInlineSimulator();
   const ask: Simulator["ask"] = (job, onProgress) => {
     if (job.question.about === "trial" && runs++ === most) throw new SystemError("no thread is left");
-    return inner.ask(job, onProgress);
+    return inline.ask(job, onProgress);
   };
-  const { out } = await gossipsim(folder, command, { createSimulator: async () => ({ ...inner, ask }) });
+  const { out } = await gossipsim(folder, command, { createSimulator: simulatorWith({ ask }) });
   return { out, runs };
 }
 
@@ -75,8 +73,7 @@ expect: { invariants: converge }`;
     [["three.yaml", "--out", "three.yaml"], "cannot write to three.yaml/three-explore"],
   ])("%j is a mistake", async (given, message) => {
     const folder = folderWith({ "three.yaml": scenario });
-    const { code, out, err } = await gossipsim(folder, ["explore", ...given]);
-    expect({ code, out }).toEqual({ code: 2, out: "" });
+    const err = await mistake(folder, "explore", ...given);
     expect(err).toContain(message);
     expect(err.trim().split("\n")).toHaveLength(1);
     expect(existsSync(join(folder, "reports"))).toBe(false);

@@ -6,7 +6,7 @@ import protobuf from "protobufjs";
 import { describe, expect, test } from "vitest";
 import { gossipIn } from "../../../src/tools/import/capture/gossip-in.ts";
 import { packetsIn } from "../../../src/tools/import/capture/packets.ts";
-import { folderWith, gossipsim, parquetRows, repository } from "../../cli/support.ts";
+import { folderWith, gossipsim, mistake, parquetRows, repository } from "../../cli/support.ts";
 import { lacksTool } from "../../machine.ts";
 
 const scenario = `name: six
@@ -98,11 +98,10 @@ describe("run --export", { tags: "slow" }, () => {
   test("metrics.om ends with the totals of the report", async () => {
     const { read, metrics } = await exported("metrics.om");
     const text = read("metrics.om");
-    const last = (name: string) =>
-      [...text.matchAll(new RegExp(`^gossipsim_${name} (\\S+) 1530000004$`, "gm"))].reduce(
-        (sum, [, value]) => sum + Number(value),
-        0,
-      );
+    const last = (name: string) => {
+      const samples = text.matchAll(new RegExp(`^gossipsim_${name} (\\S+) 1530000004$`, "gm"));
+      return samples.reduce((sum, [, value]) => sum + Number(value), 0);
+    };
     expect(last("messages_total\\{.*\\}")).toBe(metrics["bytes.messages"]);
     expect(last("message_bytes_total\\{.*\\}")).toBe(metrics["bytes.total"]);
     expect(last("nodes_up")).toBe(5);
@@ -157,9 +156,9 @@ describe("run --export", { tags: "slow" }, () => {
   });
 
   test("the packet capture has the bytes on the wire, with readable gossip messages", async () => {
-    const { folder, metrics, fingerprint } = await exported("a.pcapng");
+    const { folder, bytes, metrics, fingerprint } = await exported("a.pcapng");
     expect((await exported()).fingerprint).toBe(fingerprint);
-    const packets = [...packetsIn(readFileSync(join(folder, "a.pcapng")))];
+    const packets = [...packetsIn(bytes("a.pcapng"))];
     expect(packets.reduce((sum, { data }) => sum + data.length, 0)).toBe(metrics["bytes.wire"]);
     const times = packets.map(({ time }) => time);
     expect(times).toEqual([...times].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0)));
@@ -169,9 +168,9 @@ describe("run --export", { tags: "slow" }, () => {
 
   test("so it has with losses, where acknowledgements are repeated", async () => {
     const settings = ["--set", "duration=60s", "--set", "network.loss=5%"];
-    const { folder, metrics, fingerprint } = await exportedWith(settings, "a.pcapng");
+    const { bytes, metrics, fingerprint } = await exportedWith(settings, "a.pcapng");
     expect((await exportedWith(settings)).fingerprint).toBe(fingerprint);
-    const packets = [...packetsIn(readFileSync(join(folder, "a.pcapng")))];
+    const packets = [...packetsIn(bytes("a.pcapng"))];
     expect(packets.reduce((sum, { data }) => sum + data.length, 0)).toBe(metrics["bytes.wire"]);
   });
 
@@ -244,9 +243,7 @@ describe("run --export", { tags: "slow" }, () => {
     ],
   ])("%j is a mistake", async (more, message) => {
     const folder = folderWith({ "six.yaml": scenario });
-    const { code, out, err } = await gossipsim(folder, ["run", "six.yaml", ...more.split(" ")]);
-    expect({ code, out }).toEqual({ code: 2, out: "" });
-    expect(err).toContain(message);
+    expect(await mistake(folder, "run", "six.yaml", ...more.split(" "))).toContain(message);
     expect(readdirSync(folder)).toEqual(["six.yaml"]);
   });
 });

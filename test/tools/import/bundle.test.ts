@@ -1,4 +1,3 @@
-import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync, strToU8, zipSync } from "fflate";
 import { describe, expect, test } from "vitest";
@@ -32,10 +31,7 @@ describe("a debug bundle", () => {
       "debug.zip/debug/nodes/1/gossip.json: g",
       "debug.zip/debug/nodes/2/status: s",
     ]);
-    const folder = folderWith();
-    mkdirSync(join(folder, "debug/nodes/1/logs"), { recursive: true });
-    writeFileSync(join(folder, "debug/nodes/1/gossip.json"), "g");
-    writeFileSync(join(folder, "debug/nodes/1/logs/a.log"), "l");
+    const folder = folderWith({ "debug/nodes/1/gossip.json": "g", "debug/nodes/1/logs/a.log": "l" });
     expect(await all("debug", folder)).toEqual([{ name: "debug/nodes/1/gossip.json", text: "g", isNamed: false }]);
     expect(await parts({ "my.zip": zip({ "n1.json": "1", "photo.jpg": "2", notes: "3" }) }, "my.zip")).toEqual([
       "my.zip/n1.json: 1",
@@ -45,10 +41,9 @@ describe("a debug bundle", () => {
 
   test("is refused in one line if it is damaged", async () => {
     const whole = zip({ "nodes/1/gossip.json": "x".repeat(5000) });
-    await expect(parts({ "a.zip": whole.subarray(0, 60) }, "a.zip")).rejects.toThrow(UserError);
-    await expect(parts({ "a.zip": whole.subarray(0, 60) }, "a.zip")).rejects.toThrow(
-      "a.zip: a zip archive whose end is missing",
-    );
+    const cut = parts({ "a.zip": whole.subarray(0, 60) }, "a.zip");
+    await expect(cut).rejects.toThrow(UserError);
+    await expect(cut).rejects.toThrow("a.zip: a zip archive whose end is missing");
     const changed = whole.slice();
     changed.fill(0xff, 50, 60);
     expect(await parts({ "a.zip": changed }, "a.zip")).toEqual([

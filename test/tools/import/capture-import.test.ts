@@ -4,7 +4,7 @@ import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { frameType, preface } from "../../../src/node/grpc/frames.ts";
 import { gossipIn } from "../../../src/tools/import/capture/gossip-in.ts";
-import { folderWith, gossipsim } from "../../cli/support.ts";
+import { folderWith, gossipsim, mistake } from "../../cli/support.ts";
 import { framesOf, readCapture } from "../../node/grpc/captures/capture.ts";
 
 const captureOf = (name: string) =>
@@ -55,8 +55,7 @@ test("a capture without gossip is refused, and a truncated one is read up to its
   const folder = folderWith({ "none.pcap": capture.subarray(0, 24), "cut.pcap": capture.subarray(0, 20_000) });
   writeFileSync(join(folder, "noise.pcap"), Buffer.concat([capture.subarray(0, 24), Buffer.alloc(5000, 7)]));
   for (const file of ["none.pcap", "noise.pcap"]) {
-    const { code, err } = await gossipsim(folder, ["import", file]);
-    expect(code).toBe(2);
+    const err = await mistake(folder, "import", file);
     expect(err).toMatch(/^gossipsim: \w+\.pcap: found no gossip of a CockroachDB cluster; [^\n]*\n$/);
   }
   expect((await gossipsim(folder, ["import", "cut.pcap"])).code).toBe(0);

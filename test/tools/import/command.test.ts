@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { zipSync } from "fflate";
 import { describe, expect, test } from "vitest";
-import { folderWith, gossipsim } from "../../cli/support.ts";
+import { folderWith, gossipsim, mistake } from "../../cli/support.ts";
 import { descriptorOf, heard, infosOfNode, statusJson } from "./cockroach/cluster-of.ts";
 
 const locality = (region: string) => [{ key: "region", value: region }];
@@ -59,9 +59,7 @@ describe("import", () => {
 
   test("reports a node that is missing from the table", async () => {
     const folder = folderWith({ "gossip.json": status, "rtt.csv": "ms,eu,asia\neu,0.2,90\nasia,90,0.2\n" });
-    const { code, err } = await gossipsim(folder, ["import", "gossip.json", "--rtt", "rtt.csv"]);
-    expect(code).toBe(2);
-    expect(err).toBe(
+    expect(await mistake(folder, "import", "gossip.json", "--rtt", "rtt.csv")).toBe(
       'gossipsim: rtt.csv: no site is called like the locality of node 2, "region=us"; it has eu, asia\n',
     );
   });
@@ -87,8 +85,7 @@ describe("import", () => {
       "cut.json": status.slice(0, 300),
       "empty.json": '{"infos": {}}',
     });
-    const { code, err } = await gossipsim(folder, ["import", file]);
-    expect(code).toBe(2);
+    const err = await mistake(folder, "import", file);
     expect(err).toMatch(/^gossipsim: [^\n]*\n$/);
     expect(err).toContain(`${file}: ${message}`);
     expect(existsSync(join(folder, "cluster.yaml"))).toBe(false);

@@ -42,16 +42,13 @@ describe("a scenario of an observed cluster", () => {
   });
 
   test("publishes additional infos with their observed intervals and sizes", () => {
-    const observer = observed(
-      [
-        ...[1, 2].flatMap((id) => infosOfNode(descriptorOf(id))),
-        ...[0, 10, 20].map((at) => heard("health-alert:2", 2, "x".repeat(40), { at, ttl: 20 })),
-        heard("quota", 1, "x".repeat(900), { ttl: 60 }),
-        heard("settings", 7, "x"),
-      ],
-      true,
-    );
-    const text = textOf(observer.cluster());
+    const infos = [
+      ...[1, 2].flatMap((id) => infosOfNode(descriptorOf(id))),
+      ...[0, 10, 20].map((at) => heard("health-alert:2", 2, "x".repeat(40), { at, ttl: 20 })),
+      heard("quota", 1, "x".repeat(900), { ttl: 60 }),
+      heard("settings", 7, "x"),
+    ];
+    const text = textOf(observed(infos, true).cluster());
     const items = parse(text).workload.flatMap((item) => ("infos" in item ? [item] : []));
     expect(items.map(({ infos, from, every }) => [infos[0], from, every])).toEqual([
       [{ key: "health-alert:{node}", size: 40, ttl: 20e9 }, [2], 10e9],
@@ -80,16 +77,8 @@ describe("a scenario of an observed cluster", () => {
   });
 
   test("is valid whatever names and keys contain", () => {
-    const hostile = [
-      '"\n- evil: true #',
-      "{node}",
-      "\u2028\u202e\u0000",
-      "all",
-      "null",
-      "a,b;c|d",
-      "x".repeat(5000),
-      "ümlaut 🙂",
-    ];
+    const withSyntax = ['"\n- evil: true #', "{node}", "\u2028\u202e\u0000", "all", "null", "a,b;c|d"];
+    const hostile = [...withSyntax, "x".repeat(5000), "ümlaut 🙂"];
     const nodes = hostile.map((value, index) =>
       descriptorOf(index + 1, { locality: [{ key: value, value }], buildTag: value }),
     );

@@ -94,15 +94,9 @@ describe("the status of a node's gossip", () => {
 
   test("hostile numbers, keys and values cause at most a note", () => {
     const info = { value: { rawBytes: "AAAA" }, nodeId: 1e300, hops: -5, origStamp: "x", ttlStamp: {} };
+    const range = { value: { rawBytes: "AAAAAAP/////" } };
     const { cluster } = read(
-      JSON.stringify({
-        infos: {
-          "node:1": info,
-          __proto__: info,
-          "store:-1": null,
-          "first-range": { value: { rawBytes: "AAAAAAP/////" } },
-        },
-      }),
+      JSON.stringify({ infos: { "node:1": info, __proto__: info, "store:-1": null, "first-range": range } }),
       JSON.stringify({ infos: { "liveness:1": { value: { rawBytes: "not base64!" } } } }),
     );
     expect(cluster.skipped.length).toBeGreaterThan(0);
