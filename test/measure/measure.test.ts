@@ -104,12 +104,10 @@ describe("dissemination", () => {
   });
 });
 
-describe("determinism", () => {
-  it("the same seed gives the same measurements and fingerprint, another seed others", { tags: "slow" }, () => {
-    const again = measured(scenario);
-    expect(JSON.stringify(again.measurements)).toBe(JSON.stringify(measurements));
-    expect(measured(scenario, { seed: 2 }).fingerprint).not.toBe(again.fingerprint);
-  });
+it("the same seed gives the same measurements and fingerprint, another seed others", { tags: "slow" }, () => {
+  const again = measured(scenario);
+  expect(JSON.stringify(again.measurements)).toBe(JSON.stringify(measurements));
+  expect(measured(scenario, { seed: 2 }).fingerprint).not.toBe(again.fingerprint);
 });
 
 function replayMembership({ stored, life }: Recorded) {

@@ -18,25 +18,14 @@ const record = (...values: (number | null)[]) =>
 describe("two records", () => {
   it("that are equal have no differences", () => {
     const same = compare({ "bytes.total": 5, "settled.time": null }, { "bytes.total": 5, "settled.time": null });
-    expect(same).toMatchObject({
-      verdict: "same",
-      changes: [],
-      unpaired: [],
-      divergences: [],
-      sameSettings: true,
-      seeds: [1],
-    });
-    expect(attribute(same)).toEqual([]);
+    expect(same).toMatchObject({ verdict: "same", sameSettings: true, seeds: [1] });
+    expect([same.changes, same.unpaired, same.divergences, attribute(same)]).toEqual([[], [], [], []]);
   });
 
   it("differ for the better or the worse, depending on the metric", () => {
     const before = { "bytes.total": 100, "membership.share": 0.5, "overlay.edges": 10, "hops.max": 3 };
-    const { changes, verdict } = compare(before, {
-      ...before,
-      "bytes.total": 101,
-      "membership.share": 0.75,
-      "overlay.edges": 9,
-    });
+    const after = { ...before, "bytes.total": 101, "membership.share": 0.75, "overlay.edges": 9 };
+    const { changes, verdict } = compare(before, after);
     expect(verdict).toBe("changed");
     expect(
       changes.map(({ metric, difference, relative, direction }) => [metric.name, difference, relative, direction]),
@@ -118,39 +107,25 @@ describe("two records", () => {
   });
 });
 
-describe("the causes of a change", () => {
-  it("are listed by area, the largest change first", () => {
-    const before = {
-      "bytes.total": 1000,
-      "bytes.infos": 500,
-      "bytes.stamps": 300,
-      "bytes.identity": 100,
-      "wire.headers": 40,
-      "bytes.wire": 1200,
-      "dissemination.t50.p50": 10e6,
-      "dissemination.t99.p50": 20e6,
-      "connections.refused": 0,
-      "infos.bytes.node": 400,
-      "infos.bytes.load": 100,
-    };
-    const after = {
-      ...before,
-      "bytes.total": 860,
-      "bytes.infos": 510,
-      "bytes.stamps": 150,
-      "bytes.wire": 1062,
-      "wire.headers": 42,
-      "dissemination.t50.p50": 11e6,
-      "dissemination.t99.p50": 40e6,
-      "connections.refused": 2,
-      "infos.bytes.node": 402,
-      "infos.bytes.load": 108,
-    };
-    expect(attribute(compare(before, after)).map(formatAttribution)).toEqual([
-      "payload bytes: stamps -150 B, infos +10 B (load +8 B, node +2 B)",
-      "transport overhead: headers +2 B",
-      "time: dissemination.t99.p50 +20 ms (+100 %), dissemination.t50.p50 +1 ms (+10 %)",
-      "overlay: connections.refused +2",
-    ]);
+it("the causes of a change are listed by area, the largest change first", () => {
+  const columns = Object.entries({
+    "bytes.total": [1000, 860],
+    "bytes.infos": [500, 510],
+    "bytes.stamps": [300, 150],
+    "bytes.identity": [100, 100],
+    "wire.headers": [40, 42],
+    "bytes.wire": [1200, 1062],
+    "dissemination.t50.p50": [10e6, 11e6],
+    "dissemination.t99.p50": [20e6, 40e6],
+    "connections.refused": [0, 2],
+    "infos.bytes.node": [400, 402],
+    "infos.bytes.load": [100, 108],
   });
+  const [before, after] = [0, 1].map((side) => Object.fromEntries(columns.map(([name, both]) => [name, both[side]])));
+  expect(attribute(compare(before, after)).map(formatAttribution)).toEqual([
+    "payload bytes: stamps -150 B, infos +10 B (load +8 B, node +2 B)",
+    "transport overhead: headers +2 B",
+    "time: dissemination.t99.p50 +20 ms (+100 %), dissemination.t50.p50 +1 ms (+10 %)",
+    "overlay: connections.refused +2",
+  ]);
 });

@@ -13,10 +13,7 @@ import { bestIn, reportWith, standingAmong, times, verdictsOn, winnersIn, wire }
 const defectsIn = ({ runs, scenario }) => defectsOf(runs.map(withKindMetrics), scenario);
 const metricsOf = (fields) => defectsIn(reportOf(fields)).map(({ metric }) => metric);
 
-const halves = [
-  [1, 2],
-  [3, 4],
-];
+const halves = [["1-2"], ["3-4"]];
 const once = (key, at, from = 1) => ({ key, from, at, size: "10 B" });
 const line = { duration: "8 s", cluster: { nodes: 4, overlay: "line" }, workload: [once("config", "5 s")] };
 const cut = { ...line, faults: [{ at: "4 s", crash: 3 }] };
@@ -80,10 +77,8 @@ test("a node that is awaited in vain is broken, and the advice includes more tim
     measure: { deadline: "2 h" },
   };
   const undecided = defectsIn(reportOf(fields)).filter(({ metric }) => metric === "dissemination.undecided");
-  expect([undecided.length, allowanceAdvice(undecided)]).toEqual([
-    1,
-    expect.stringMatching(/try a longer `duration`$/),
-  ]);
+  expect(undecided).toHaveLength(1);
+  expect(allowanceAdvice(undecided)).toMatch(/try a longer `duration`$/);
   const allowed = reportOf({ ...fields, expect: parse(undecided[0].allowance) });
   expect(defectsIn(allowed).map(({ metric }) => metric)).not.toContain("dissemination.undecided");
 });
@@ -95,19 +90,15 @@ test.each([
   ["the hub has only just returned", { ...hubless, faults: [{ at: "6 s", crash: 1, restart: "53999 ms" }] }],
 ])("a split is no defect if %s", (_, fields) => expect(metricsOf({ ...forgotten, ...fields })).toEqual([]));
 
+const briefSplit = { at: "117 s", for: "1 s", partition: halves };
+
 test.each([
   [[], 40],
   [[{ at: "115 s", for: "1 s", pause: 2 }], 39],
   [[{ at: "119 s", pause: 2 }], 39],
   [[{ at: "5 s", every: "10 s", for: "50 ms", pause: 2 }], 39.8],
   [[{ at: "5 s", every: "10 s", times: 12, for: "50 ms", pause: 2 }], 39.8],
-  [
-    [
-      { at: "117 s", for: "1 s", partition: halves },
-      { at: "117.5 s", crash: 2, restart: "1 s" },
-    ],
-    38.5,
-  ],
+  [[briefSplit, { at: "117.5 s", crash: 2, restart: "1 s" }], 38.5],
   [[{ at: "119 s", crash: 4 }], 40],
 ])("with the further faults %j, a split has lasted for %d fault-free seconds", (more, seconds) =>
   expect(reportOf({ ...forgotten, faults: [...forgotten.faults, ...more] }).runs[0].metrics).toMatchObject({

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { divergenceOf } from "../../../src/measure/events/digest-trail.ts";
 import { fingerprint } from "../../../src/measure/events/fingerprint.ts";
 import fc from "../../property.ts";
+import { ids } from "../rig.ts";
 
 /** The course of a run in which these nodes went down one after the other. */
 function courseOf(nodes: readonly number[]) {
@@ -10,18 +11,16 @@ function courseOf(nodes: readonly number[]) {
   return probe.trail();
 }
 
-const range = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
-
 describe("the digest trail", () => {
   it("is short, however long the run", () => {
-    expect(courseOf(range(100_000)).marks.length).toBeLessThan(600);
+    expect(courseOf(ids(100_000)).marks.length).toBeLessThan(600);
     expect(courseOf([])).toEqual({ events: 0, marks: "" });
   });
 
   it("locates an early divergence exactly, and a later one within a sixteenth of the events before it", async () => {
     await fc.assert(
       fc.property(fc.integer({ min: 1, max: 3000 }), fc.nat(), (length, random) => {
-        const nodes = range(length);
+        const nodes = ids(length);
         const at = random % length;
         const divergence = divergenceOf(courseOf(nodes), courseOf(nodes.with(at, 77_777)))!;
         expect(divergence.after).toBeLessThanOrEqual(at);
@@ -35,7 +34,7 @@ describe("the digest trail", () => {
   it("finds the end of the shorter of two runs", async () => {
     await fc.assert(
       fc.property(fc.integer({ min: 1, max: 2000 }), fc.integer({ min: 1, max: 50 }), (length, more) => {
-        const [short, long] = [courseOf(range(length)), courseOf(range(length + more))];
+        const [short, long] = [courseOf(ids(length)), courseOf(ids(length + more))];
         const divergence = divergenceOf(short, long)!;
         expect(divergenceOf(long, short)).toEqual(divergence);
         expect(divergence.after).toBeLessThanOrEqual(length);
@@ -46,7 +45,7 @@ describe("the digest trail", () => {
   });
 
   it("is the same for the same run", () => {
-    expect(divergenceOf(courseOf(range(500)), courseOf(range(500)))).toBeNull();
+    expect(divergenceOf(courseOf(ids(500)), courseOf(ids(500)))).toBeNull();
   });
 });
 

@@ -81,19 +81,15 @@ describe("dissemination is back to normal", () => {
     return pairsOf(faults).map((_, index) => watch.recoveredAt(index));
   }
 
-  it("when the first version after the fault is no slower than the 99th percentile before it", () => {
-    expect(recoveries("100-200", "10-18 50-55 99-229 205-235 240-247 260-263")).toEqual([247]);
-  });
-
-  it("judged in the order of publication, not of arrival", () => {
-    expect(recoveries("100-200", "10-19 201-209 203-204")).toEqual([209]);
+  it.each([
+    ["when a version is no slower than the p99 before", "100-200", "10-18 50-55 99-229 205-235 240-247 260-263", [247]],
+    ["judged in the order of publication, not of arrival", "100-200", "10-19 201-209 203-204", [209]],
+    ["never, if there is no earlier version to compare with", "5-20", "30-35", [null]],
+  ])("%s", (_, faults, versions, expected) => {
+    expect(recoveries(faults, versions)).toEqual(expected);
   });
 
   it("infos that arrive at the moment of the fault count as before it, also with several faults", () => {
     expect(recoveries("100-150 195-300 400-410", "90-100 110-119 160-190 210-220 310-335")).toEqual([220, 335, null]);
-  });
-
-  it("never, if there is no earlier version to compare with", () => {
-    expect(recoveries("5-20", "30-35")).toEqual([null]);
   });
 });

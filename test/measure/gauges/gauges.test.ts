@@ -7,7 +7,7 @@ import { Gauge, gaugesProbe } from "../../../src/measure/gauges/gauges-probe.ts"
 import { folderWith, gossipsim } from "../../cli/support.ts";
 import fc from "../../property.ts";
 import { example, scenarioOf } from "../../protocols/support.ts";
-import { start } from "../rig.ts";
+import { pairsOf, start } from "../rig.ts";
 
 const base = (nodes: number, more = "") =>
   `name: a\nduration: 60 s\ncluster: { nodes: ${nodes}, start: { within: 0 s } }\nnetwork: { sites: { latency: 1 ms } }\n${more}\n`;
@@ -189,13 +189,7 @@ test("within a bin, only changes that last beyond 2 % after the previous point a
   const probe = gaugesProbe(scenarioOf(base(3)));
   start(probe, [1, 2, 3]);
   probe.nodeDown!(0, 3);
-  for (const [time, value] of [
-    [1000, 1],
-    [1010, 2],
-    [1020, 3],
-    [1030, 4],
-    [2000, 4],
-  ])
+  for (const [time, value] of pairsOf("1000-1 1010-2 1020-3 1030-4 2000-4"))
     for (const node of [1, 3]) probe.gauged!(time, node, "x", node * value);
   expect(probe.measurement()).toMatchObject([
     {

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { membershipProbe } from "../../../src/measure/members/convergence.ts";
 import { SettledProbe } from "../../../src/measure/members/settled.ts";
 import { convergenceCurves } from "../../../src/measure/updates/convergence-curves.ts";
-import { ids, startAcquainted } from "../rig.ts";
+import { ids, pairsOf, startAcquainted } from "../rig.ts";
 
 function acquainted(nodes: number) {
   const completions: number[] = [];
@@ -88,24 +88,14 @@ test("a curve keeps steps of a 200th, turns and its last change, and never round
   const { membership, dissemination } = curvesOf([0, 0.004, 0.005, 0.99999, 1, 0.999, 0.998, 0.997, 0.997], {
     undelivered: 1,
   });
-  expect(membership).toEqual([
-    [0, 0],
-    [2, 0.005],
-    [3, 0.9999],
-    [4, 1],
-    [5, 0.999],
-    [7, 0.997],
-  ]);
+  expect(membership).toEqual(pairsOf("0-0 2-0.005 3-0.9999 4-1 5-0.999 7-0.997"));
   expect(dissemination).toEqual(membership);
   expect([0, 1].map((undelivered) => curvesOf([], { undelivered }).dissemination)).toEqual([[], [[0, 0]]]);
 });
 
 test("a curve has at most 80 points", () => {
   expect([80, 81].map((count) => curvesOf(ids(count).map((at) => at / 100)).membership.length)).toEqual([80, 41]);
-  expect(curvesOf(ids(99).map((at) => (at % 2 ? 1 : 0.99))).membership).toEqual([
-    [0, 1],
-    [98, 1],
-  ]);
+  expect(curvesOf(ids(99).map((at) => (at % 2 ? 1 : 0.99))).membership).toEqual(pairsOf("0-1 98-1"));
   expect(curvesOf([], { bins: 80 }).bytes).toEqual([0, ...ids(40)].map((at) => [10 * at, 20 * at]));
 });
 

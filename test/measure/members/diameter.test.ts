@@ -85,7 +85,7 @@ it.each([
   [8, 4],
   [10_000, 5000],
 ])("a ring of %i nodes has the diameter %i, unless it is cut", (nodes, diameter) => {
-  const ring = Array.from({ length: nodes }, (_, index) => [index + 1, ((index + 1) % nodes) + 1] as const);
+  const ring = [...line(nodes), [nodes, 1]];
   expect([exactDiameter(nodes, ring), exactDiameter(nodes, ring.slice(1))]).toEqual([diameter, nodes - 1]);
 });
 

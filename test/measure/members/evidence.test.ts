@@ -24,6 +24,11 @@ const cockroachReport = (cluster: object, faults: readonly object[], more = {}) 
   floodReport({ protocol: cockroach, cluster, faults, ...more });
 
 const linkDown = <End>(a: End, b: End, at: string, more = {}) => ({ at, linkDown: { between: [a, b] }, ...more });
+const oneWayDown = (from: number, to: number, at: string, more = {}) => ({ at, linkDown: { from, to }, ...more });
+const lossy = (between: number[], loss: string, at: string, more = {}) => ({ at, degrade: { between, loss }, ...more });
+const crash = (node: number, at: string, more = {}) => ({ at, crash: node, ...more });
+const slow = (node: number, factor: string, at = "4 s") => ({ at, slow: { node, factor } });
+const skew = (node: number, offset: string, at: string, more = {}) => ({ at, clock: { node, offset }, ...more });
 
 const accountsIn = ({ runs }) => runs.map(({ measurements }) => measurements.dissemination.account);
 const timesToAll = ({ runs }) => runs.map(({ metrics }) => metrics["dissemination.t100.max"]);
@@ -71,10 +76,7 @@ describe("a split after the last update", () => {
   });
 
   test("is none if datagrams can go the other way round", () => {
-    const faults = [
-      { at: "15 s", linkDown: { from: 4, to: 3 } },
-      { at: "15 s", linkDown: { from: 6, to: 5 } },
-    ];
+    const faults = [oneWayDown(4, 3, "15 s"), oneWayDown(6, 5, "15 s")];
     const report = floodReport({ cluster: ring(6), faults });
     expect([report.metrics.connected, defectsIn(report), whyUnconverged(report)]).toEqual([1, [], null]);
   });
@@ -153,7 +155,7 @@ describe("across a bottleneck", { tags: "slow" }, () => {
   });
 
   test("an update that outlasts the wait is missed", () => {
-    const report = barbell({ faults: [{ at: "0 s", degrade: { between: [20, 21], loss: "99.99 %" } }] });
+    const report = barbell({ faults: [lossy([20, 21], "99.99 %", "0 s")] });
     expect(accountsIn(report)).toMatchObject([{ done: 19, underWay: 0, missed: 20, inVain: { hasGivenUp: true } }]);
     expect(report.metrics["dissemination.delivered"]).toBe(19 / 39);
     expect(report.measurements.dissemination.cdf.at(-1).share).toBeCloseTo(19 / 39);
@@ -163,7 +165,6 @@ describe("across a bottleneck", { tags: "slow" }, () => {
     const converge = { expect: { invariants: "converge" } };
     const broken = (more: object) =>
       barbell({ ...converge, ...more }, module).runs.map(({ measurements }) => measurements.invariants?.text);
-    const lossy = (loss: string) => [{ at: "0 s", degrade: { between: [20, 21], loss } }];
 
     test("are compared once the update has arrived", () => {
       expect(broken({ seeds: 20 })).toEqual(Array(20).fill(undefined));
@@ -177,7 +178,7 @@ describe("across a bottleneck", { tags: "slow" }, () => {
     });
 
     test.each(["100 %", "99.9999 %"])("differ across a link that loses %s", (loss) => {
-      expect(broken({ faults: lossy(loss) })).toEqual([expect.stringContaining("the nodes differ")]);
+      expect(broken({ faults: [lossy([20, 21], loss, "0 s")] })).toEqual([expect.stringContaining("the nodes differ")]);
     });
   });
 
@@ -208,7 +209,6 @@ describe("a slow update is not lost", { tags: "slow" }, () => {
   ];
   const accountsOf = (fields: object) =>
     accountsIn(latestReportOf({ duration: "20 s", network, cluster: line(4), ...fields }));
-  const slow = (node: number, factor: string) => ({ at: "4 s", slow: { node, factor } });
 
   test.for(
     Object.entries({
@@ -232,7 +232,7 @@ describe("a slow update is not lost", { tags: "slow" }, () => {
       },
       "on a thin link, and then at a slow processor": {
         workload: once("5 s", "500 KiB"),
-        faults: [degrade({ rate: "64 kbit/s" }), { ...slow(3, "x200000"), at: "15 s" }],
+        faults: [degrade({ rate: "64 kbit/s" }), slow(3, "x200000", "15 s")],
       },
     }),
   )("while it waits %s", ([, fields]) => {
@@ -383,7 +383,7 @@ describe("a cause", () => {
   });
 
   test("is the copy that was lost before the node", () => {
-    const faults = [{ at: "1 s", degrade: { between: [2, 3], loss: "99.999 %" } }];
+    const faults = [lossy([2, 3], "99.999 %", "1 s")];
     expect(causeOf({ ...flood, cluster: line(5), faults })).toMatchObject({ faults: [0], nodes: [2, 3] });
   });
 
@@ -412,18 +412,12 @@ describe("a cause", () => {
   });
 
   test("is the cut in the update's direction", () => {
-    const faults = [
-      { at: "1 s", linkDown: { from: 4, to: 3 } },
-      { at: "5 s", for: "2 s", linkDown: { from: 3, to: 4 } },
-    ];
+    const faults = [oneWayDown(4, 3, "1 s"), oneWayDown(3, 4, "5 s", { for: "2 s" })];
     expect(causeOf({ ...flood, cluster: line(5), faults })).toMatchObject({ faults: [1], nodes: [4] });
   });
 
   test("is the lost copy, and no cut that the update never got to", () => {
-    const faults = [
-      { at: "5 s", for: "3 s", linkDown: { between: [1, 2] } },
-      { at: "5 s", for: "3 s", degrade: { between: [4, 5], loss: "99.999 %" } },
-    ];
+    const faults = [linkDown(1, 2, "5 s", { for: "3 s" }), lossy([4, 5], "99.999 %", "5 s", { for: "3 s" })];
     const workload = [{ ...once[0], from: 5 }];
     expect(causeOf({ ...flood, workload, cluster: line(5), faults })).toMatchObject({ faults: [1], nodes: [1, 4, 5] });
   });
@@ -440,10 +434,7 @@ describe("a cause", () => {
   });
 
   test("of a split is the cut that has just ended, and no short pause behind it", () => {
-    const faults = [
-      { at: "0 s", for: "29.99 s", linkDown: { from: 1, to: 2 } },
-      { at: "11 s", pause: 5, for: "2 s" },
-    ];
+    const faults = [oneWayDown(1, 2, "0 s", { for: "29.99 s" }), { at: "11 s", pause: 5, for: "2 s" }];
     const report = latestReportOf({ duration: "30 s", cluster: tree(8), network, workload: [], faults });
     expect(namedBy(report).faults).toEqual([0]);
   });
@@ -521,13 +512,12 @@ test("a rumour whose rounds wait for a slow processor spreads as in a longer run
       protocol: { module: "./rumour.mjs", options: { interval: "500 ms" } },
       cluster: ring(9),
       workload: [{ key: "a", from: 6, at: "9.5 s", size: "50 B" }],
-      faults: [
-        { partition: [[1], ["2-9"]], at: "12 s", for: "1 s" },
-        { slow: { node: 1, factor: "x150000" }, at: "4 s" },
-      ],
+      faults: [{ partition: [[1], ["2-9"]], at: "12 s", for: "1 s" }, slow(1, "x150000")],
     }).metrics["dissemination.delivered"];
   expect(deliveredIn("20 s")).toBe(deliveredIn("200 s"));
 });
+
+const small = (key: string, from: number, at: string, more = {}) => ({ key, from, at, size: "50 B", ...more });
 
 test.for([
   [
@@ -536,15 +526,8 @@ test.for([
     {
       protocol: cockroach,
       cluster: star(7),
-      network: { sites: { latency: "5 ms" }, loss: "20 %" },
-      faults: [
-        { slow: { node: 3, factor: "x200000" }, at: "13 s" },
-        { slow: { node: 1, factor: "x200000" }, at: "9 s" },
-      ],
-      workload: [
-        { key: "c", from: 7, at: "13.5 s", size: "50 B" },
-        { key: "b", from: 7, at: "3.5 s", size: "50 B" },
-      ],
+      faults: [slow(3, "x200000", "13 s"), slow(1, "x200000", "9 s")],
+      workload: [small("c", 7, "13.5 s"), small("b", 7, "3.5 s")],
     },
   ],
   [
@@ -553,22 +536,15 @@ test.for([
     {
       protocol: { preset: "cockroach-2.0" },
       cluster: { nodes: 7, overlay: barbellOf(7) },
-      network: { sites: { latency: "5 ms" }, loss: "20 %" },
-      faults: [
-        { slow: { node: 7, factor: "x500000" }, at: "15 s" },
-        { slow: { node: 3, factor: "x250000" }, at: "15 s" },
-      ],
-      workload: [
-        { key: "a", from: 1, at: "3.5 s", size: "50 B", every: "40 s" },
-        { key: "c", from: 7, at: "18.5 s", size: "50 B" },
-      ],
+      faults: [slow(7, "x500000", "15 s"), slow(3, "x250000", "15 s")],
+      workload: [small("a", 1, "3.5 s", { every: "40 s" }), small("c", 7, "18.5 s")],
     },
   ],
 ] as const)("as many miss an update as in a longer run, where %s", { tags: "slow" }, ([, seed, fields]) => {
+  const world = { ...fields, network: { ...network, loss: "20 %" }, warmup: "3 s", seeds: [seed] };
   const missedIn = (duration: string) =>
-    floodReport({ ...fields, duration, warmup: "3 s", seeds: [seed] }).measurements.dissemination.byKey.find(
-      ({ key }) => key === "c",
-    ).deliveries.missed;
+    floodReport({ ...world, duration }).measurements.dissemination.byKey.find(({ key }) => key === "c").deliveries
+      .missed;
   expect(missedIn("20 s")).toBe(missedIn("200 s"));
 });
 
@@ -644,9 +620,9 @@ describe("a flood along a line", () => {
   });
 
   test("has the same cause for a lost packet with and without a later rolling restart", () => {
-    const lossy = { at: "9 s", for: "2 s", degrade: { between: [4, 5], loss: "99.9999 %" } };
+    const loss = lossy([4, 5], "99.9999 %", "9 s", { for: "2 s" });
     const [alone, restarted] = [[], [{ at: "20 s", crash: "2-6", each: "1 s", restart: "500 ms" }]].map((more) =>
-      namedBy(floodReport({ cluster, faults: [lossy, ...more] })),
+      namedBy(floodReport({ cluster, faults: [loss, ...more] })),
     );
     expect(alone).toMatchObject({ faults: [0], nodes: [4, 5] });
     expect(restarted).toEqual(alone);
@@ -690,7 +666,7 @@ test("a leaf's partition keeps all its updates, and none of the nodes that the h
 });
 
 test("a harmless fault is not blamed for the updates that a later cut stops", () => {
-  const planned = [{ at: "18 s", clock: { node: 5, offset: "100 ms" } }, linkDown(4, 5, "20 s")];
+  const planned = [skew(5, "100 ms", "18 s"), linkDown(4, 5, "20 s")];
   const workload = [{ key: "k", from: 1, every: "1 s", size: "100 B" }];
   const { faults } = cockroachReport(line(6), planned, { duration: "80 s", workload }).measurements;
   expect(faults[0].impact).toMatchObject({ detection: { time: null }, cutOff: null, spread: { recovered: null } });
@@ -718,7 +694,7 @@ describe("faults that recur until the end", () => {
 
   test("do not let an update through by ending with the run", () => {
     expect(defectsWith({ faults: [flapping] })).toEqual(lostAndSplit);
-    const inTurn = [2, 3].map((crash) => ({ at: `${5 * crash} s`, crash, restart: "6 s", every: "10 s" }));
+    const inTurn = [2, 3].map((node) => crash(node, `${5 * node} s`, { restart: "6 s", every: "10 s" }));
     const protocol = { module: "./push-pull.mjs", options: { interval: "500 ms" } };
     expect(defectsWith({ protocol, faults: inTurn })).toContain("dissemination.delivered");
   });
@@ -744,14 +720,8 @@ describe("faults that recur until the end", () => {
     [inTurns(3, "4 s"), 16.8e9],
     [inTurns(3, "3 s"), 0],
     [inTurns(1, "5 s"), 0],
-    [[linkDown(5, 6, "20 s"), { crash: 6, at: "29 s", restart: "2 s", every: "10 s" }], 20e9],
-    [
-      [
-        { crash: 3, at: "16 s" },
-        { crash: 6, at: "25 s", restart: "1 s", every: "10 s" },
-      ],
-      24e9,
-    ],
+    [[linkDown(5, 6, "20 s"), crash(6, "29 s", { restart: "2 s", every: "10 s" })], 20e9],
+    [[crash(3, "16 s"), crash(6, "25 s", { restart: "1 s", every: "10 s" })], 24e9],
   ] as const)("count as a split only without a gap, and hide none: %j", ([faults, split]) => {
     expect(lineReport({ faults }).metrics["recovery.split"]).toBe(split);
   });
@@ -796,8 +766,7 @@ test("an update that goes down with its publisher is replaced by the next one, e
 });
 
 test("slowdowns that multiply beyond all virtual time stall their node", () => {
-  const slow = { slow: { node: 2, factor: "x900000" }, at: "4 s" };
-  const { metrics } = floodReport({ cluster: line(2), faults: [slow, slow] });
+  const { metrics } = floodReport({ cluster: line(2), faults: [slow(2, "x900000"), slow(2, "x900000")] });
   expect(metrics["dissemination.delivered"]).toBe(0);
 });
 
@@ -870,10 +839,7 @@ test("a crash loop goes on until a key is rewritten, as in a longer run", () => 
       protocol: { module: "./rumour.mjs", options: { interval: "500 ms" } },
       cluster: ring(9),
       workload: [{ key: "a", from: 1, at: "13.5 s", size: "50 B", every: "40 s" }],
-      faults: [
-        { crash: 5, at: "7 s", restart: "2500 ms", every: "5 s" },
-        { partition: [["1-8"], [9]], at: "5 s" },
-      ],
+      faults: [crash(5, "7 s", { restart: "2500 ms", every: "5 s" }), { partition: [["1-8"], [9]], at: "5 s" }],
     }).runs[0].measurements.dissemination.account.missed;
   expect(missedIn("20 s")).toBe(missedIn("200 s"));
 });
@@ -914,9 +880,9 @@ describe("on a line of four", () => {
   ])("only %s clock is blamed for what it lets expire", (_, clock, from) => {
     test.each([
       { pause: 3, at: "9 s", for: "2 s" },
-      { slow: { node: 3, factor: "x2" }, at: "2 s" },
-      { clock: { node: 3, offset: "2 s" }, at: "2 s" },
-      { clock: { node: 2, offset: "1 ms" }, at: "2 s" },
+      slow(3, "x2", "2 s"),
+      skew(3, "2 s", "2 s"),
+      skew(2, "1 ms", "2 s"),
     ])("beside %j", (harmless) => {
       const { faults, dissemination } = lineReport([harmless, { clock, at: "5 s" }], { ttl: "3 s", from }).measurements;
       expect(dissemination.account.misses[0].faults.map((index) => faults[index].from)).toEqual([5e9]);
@@ -924,32 +890,22 @@ describe("on a line of four", () => {
   });
 
   test("a clock that is set right too late lets an update expire", () => {
-    const faults = [{ clock: { node: 3, offset: "1 h" }, at: "5 s", for: "20 s" }];
+    const faults = [skew(3, "1 h", "5 s", { for: "20 s" })];
     expect(namedBy(lineReport(faults, { ttl: "10 s" }))).toMatchObject({ faults: [0], nodes: [3], settings: ["ttl"] });
   });
 
   test("a clock that is set right behind a lasting partition is not to blame", () => {
-    const faults = [
-      { clock: { node: 3, offset: "1 h" }, at: "5 s", for: "6 s" },
-      { ...halves, at: "9 s" },
-    ];
+    const faults = [skew(3, "1 h", "5 s", { for: "6 s" }), { ...halves, at: "9 s" }];
     expect(namedBy(lineReport(faults, { ttl: "10 s" })).faults).toEqual([1]);
   });
 
   test("a recurring pause is not blamed for a crash during one of its repetitions", () => {
-    const faults = [
-      { pause: 3, at: "7 s", every: "10 s", for: "2 s" },
-      { crash: 3, at: "27.5 s", restart: "1 s" },
-    ];
+    const faults = [{ pause: 3, at: "7 s", every: "10 s", for: "2 s" }, crash(3, "27.5 s", { restart: "1 s" })];
     expect(namedBy(lineReport(faults))).toBeNull();
   });
 
   test("two clocks that let an update expire only together are both to blame", () => {
-    const faults = [
-      [1, "-3 s"],
-      [2, "1 ms"],
-      [4, "3 s"],
-    ].map(([node, offset]) => ({ clock: { node, offset }, at: "0 s" }));
+    const faults = [skew(1, "-3 s", "0 s"), skew(2, "1 ms", "0 s"), skew(4, "3 s", "0 s")];
     expect(namedBy(lineReport(faults, { ttl: "5 s" })).faults).toEqual([0, 2]);
   });
 
@@ -1075,14 +1031,11 @@ describe.each(["cockroach-25.4", "memberlist-lan"])("links that lose every packe
     expect(detail.match(/\b[abc]\b/g).slice(0, 2)).toEqual(ends);
   }
 
-  test.for([
-    [{ loss: "100 %" }, ["a", "b"]],
-    [{ links: towards("b", "c") }, ["a", "b"]],
-  ] as const)("are the cause, and no reason to wait: %j", ([network, ends]) => {
+  test.for([{ loss: "100 %" }, { links: towards("b", "c") }])("are the cause, and no reason to wait: %j", (network) => {
     const report = reportOn({ sites, ...network });
     expect(report.metrics["dissemination.undecided"] ?? 0).toBe(0);
     expect(report.metrics["dissemination.delivered"]).toBe(0);
-    expectDeadRoute(report, ends);
+    expectDeadRoute(report, ["a", "b"]);
   });
 
   test.for([

@@ -13,15 +13,10 @@ test.for([
   ["only some runs have both", [runWith("ab"), runWith("a")], []],
   ["one run has a third without times", [runWith("ab"), runWith("ab", 3)], []],
   ["there is only one", [runWith("a"), runWith("a")], []],
-])("the shared kinds where %s", ([, runs, kinds]) => {
-  expect(sharedKinds(runs)).toEqual(kinds);
-});
-
-test.for([
-  ["a further kind", "a", "ab", ["a"]],
-  ["lost a kind", "ab", "a", []],
-])("the shared kinds where the other runs have %s", ([, own, others, kinds]) => {
-  expect(sharedKinds([runWith(own)], [runWith(others)])).toEqual(kinds);
+  ["the other side has a further kind", [runWith("a")], ["a"], [runWith("ab")]],
+  ["the other side has lost a kind", [runWith("ab")], [], [runWith("a")]],
+])("the shared kinds where %s", ([, runs, kinds, others]) => {
+  expect(sharedKinds(runs, others)).toEqual(kinds);
 });
 
 const kind = (pattern: string, missed = 0) => ({ pattern, t99: { p50: 1 }, deliveries: { done: 3, missed } });

@@ -79,21 +79,10 @@ test.for([
   [memberlist, "ping", ["alarms", "protocol"]],
 ])("with %j, only the sections that apply are reported", ([fields, kind, sections]) => {
   const measured = scripted(fields, kind);
-  const optional = [
-    "dead",
-    "falseDeaths",
-    "alarms",
-    "protocol",
-    "isOpaque",
-    "policy",
-    "gauges",
-    "invariants",
-    "leftOverlay",
-    "queueing",
-  ];
-  expect(optional.filter((name) => name in { ...measured, ...measured.detection, ...measured.protocol })).toEqual(
-    sections,
-  );
+  const neverHere = ["isOpaque", "policy", "gauges", "invariants", "leftOverlay", "queueing"];
+  const optional = ["dead", "falseDeaths", "alarms", "protocol", ...neverHere];
+  const reported = { ...measured, ...measured.detection, ...measured.protocol };
+  expect(optional.filter((name) => name in reported)).toEqual(sections);
   expect(isCockroachRun(measured)).toBe(kind !== "ping");
   expect(measured.detection.alarms?.accused.length).toBe(sections.length > 0 ? 2 : undefined);
   expect(measured).toMatchObject({

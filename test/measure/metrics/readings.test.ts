@@ -47,6 +47,8 @@ const gauge = {
   target: 3,
   series: [{ min: 1, median: 1, max: 1 }],
 };
+const withGauges = (...gauges: object[]) => ({ run: { gauges } });
+const untargeted = { ...gauge, isRelative: false, target: null };
 
 test.for([
   ["membership.time", "never"],
@@ -98,20 +100,15 @@ test.for([
     "none of these nodes",
   ],
   ["dissemination.t99.9.max", "nothing", { max: 1, share: 1, part: { times: { 99.9: new Sample().counts() } } }],
-  ["gauge.load.time", "never", { run: { gauges: [gauge] } }, "not within 5 % of 3: 1 at the end"],
-  [
-    "gauge.load.time",
-    "never",
-    { run: { gauges: [{ ...gauge, isRelative: false, target: null }] } },
-    "not within 0.05 of each other",
-  ],
-  ["gauge.loads.max", "nothing", { run: { gauges: [gauge, { ...gauge, name: "loads", series: [] }] } }, '"load"'],
+  ["gauge.load.time", "never", withGauges(gauge), "not within 5 % of 3: 1 at the end"],
+  ["gauge.load.time", "never", withGauges(untargeted), "not within 0.05 of each other"],
+  ["gauge.loads.max", "nothing", withGauges(gauge, { ...gauge, name: "loads", series: [] }), '"load"'],
 ])("%s without a value is explained as '%s' (%#)", ([metric, why, options, note]) => {
   expect(judged(metric, options)).toEqual({ value: null, why, note: note && expect.stringContaining(note) });
 });
 
 test.for([
-  ["gauge.load.max", 1, { run: { gauges: [gauge] } }],
+  ["gauge.load.max", 1, withGauges(gauge)],
   ["bytes.total", 0, changed("bytes", { unsteady, unsteadyBeforeFaults: unsteady, steadyBeforeFaults: {} })],
   ["steady.needs", 0, changed("bytes", { unsteady: undefined })],
   ["steady.needs", 1, { scope: { to: s }, part: { metrics: { "steady.needs": 1 }, unsteady } }, "measure up to 20 s"],
@@ -159,26 +156,16 @@ const detected = {
   falseDeaths: 2,
   alarms: { paused: summarize([4]), accused: [{ whileHealthy: 1 }, { whileHealthy: 5 }] },
 };
+const withOverlay = (fields: object) => changed("connections", { overlay: { edges: [], ...fields } }).run;
 const protocol = { counters: [{ name: "x", value: 3 }], parts: { a: 4 }, views: null };
 
 test.for([
-  [
-    {},
-    {
-      "hops.mean": null,
-      "hops.p50": null,
-      "hops.max": null,
-      "detection.dead.max": undefined,
-      "membership.falseDeaths": undefined,
-    },
-  ],
+  [{}, { "hops.mean": null, "hops.p50": null, "hops.max": null }],
+  [{}, { "detection.dead.max": undefined, "membership.falseDeaths": undefined }],
   [{ hops: [0, 5, 4, 0, 1, 0] }, { "hops.mean": 1.7, "hops.p50": 1, "hops.p90": 2, "hops.p99": 4, "hops.max": 4 }],
   [{ hops: [1] }, { "hops.max": 0 }],
-  [
-    changed("connections", { overlay: { edges: [], diameter: 2, degrees: [1, 2, 1] } }).run,
-    { "overlay.degree.max": 2 },
-  ],
-  [changed("connections", { overlay: { edges: [], diameter: null, degrees: [] } }).run, { "overlay.degree.max": null }],
+  [withOverlay({ diameter: 2, degrees: [1, 2, 1] }), { "overlay.degree.max": 2 }],
+  [withOverlay({ diameter: null, degrees: [] }), { "overlay.degree.max": null }],
   [{ faults: [...recovered(3, 9, 5), { recovery: null }] }, { "recovery.membership": 9 }],
   [{ faults: recovered(null, 3) }, { "recovery.membership": null }],
   [{ faults: recovered(3), isSplit: true }, { "recovery.membership": null }],

@@ -10,6 +10,8 @@ import { reportOf } from "../support.ts";
 const slow = { tags: "slow" };
 const config = { key: "config", size: "100 B", at: "5 s" };
 const wipe = { crash: "all", at: "10 s", restart: "2 s" };
+const twoCrash = { crash: [1, 2], at: "10 s" };
+const rewritten = { workload: [{ ...config, every: "20 s" }] };
 const rolling = {
   version: 2,
   cluster: { nodes: 3, overlay: "line" },
@@ -68,27 +70,13 @@ test.for([
 
 test.for([
   ["no fault", { faults: [] }, kept],
-  ["a holder survives", { faults: [{ crash: [1, 2], at: "10 s" }] }, kept],
+  ["a holder survives", { faults: [twoCrash] }, kept],
   ["nodes keep their memory", { faults: [{ ...wipe, memory: "kept" }] }, kept],
-  [
-    "the only holder is paused",
-    {
-      faults: [
-        { pause: 3, at: "9 s" },
-        { crash: [1, 2], at: "10 s" },
-      ],
-      expect: {},
-    },
-    kept,
-  ],
+  ["the only holder is paused", { faults: [{ pause: 3, at: "9 s" }, twoCrash], expect: {} }, kept],
   ["the key would have expired", { workload: [{ ...config, ttl: "30 s" }] }, kept],
   ["the key would expire after the end", { workload: [{ ...config, ttl: "5 min" }] }, judged],
-  ["the key is written again", { workload: [{ ...config, every: "20 s" }] }, kept],
-  [
-    "the key is written again after the window",
-    { workload: [{ ...config, every: "20 s" }], measure: { to: "15 s" } },
-    kept,
-  ],
+  ["the key is written again", rewritten, kept],
+  ["the key is written again after the window", { ...rewritten, measure: { to: "15 s" } }, kept],
   ["the window ends before the loss", { measure: { to: "9 s" } }, judged],
   ["the window begins after the loss", { measure: { from: "20 s" } }, judged],
   [

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { ArrivalLog } from "../../../src/measure/recording/arrival-log.ts";
 import { groupOf } from "../../../src/measure/updates/key-group.ts";
-import { plain, relayed, us, version } from "../rig.ts";
+import { pairsOf, plain, relayed, us, version } from "../rig.ts";
 
 const logOf = (capacity: number, more = {}) =>
   new ArrivalLog(capacity, { isMeasured: () => false, prefixOf: groupOf, versions: 0, prefixes: 3, ...more });
@@ -74,14 +74,7 @@ test.for([
 test("arrivals before and after a thinning stay with their versions", () => {
   const log = logOf(6);
   const infos = publish(log, Array(5).fill("a"));
-  for (const [index, node] of [
-    [1, 2],
-    [2, 3],
-    [2, 4],
-    [3, 5],
-    [4, 6],
-  ])
-    log.stored(node * us, node, relayed(infos[index]));
+  for (const [index, node] of pairsOf("1-2 2-3 2-4 3-5 4-6")) log.stored(node * us, node, relayed(infos[index]));
   expect(plain(log.columns())).toMatchObject({
     versionArrivals: [1, 3, 2],
     arrivalNode: [1, 1, 3, 4, 1, 6],

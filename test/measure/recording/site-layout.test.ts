@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { Random } from "../../../src/kernel/random.ts";
 import { middle, positionOf } from "../../../src/kernel/sphere.ts";
 import { siteLayout } from "../../../src/measure/recording/site-layout.ts";
-import { ids } from "../rig.ts";
+import { ids, pairsOf } from "../rig.ts";
 
 const distances = (points) => points.flatMap((a) => points.map((b) => Math.hypot(a.x - b.x, a.y - b.y)));
 const byLatency = (latency: number[]) => siteLayout({ sites: ids(Math.sqrt(latency.length)), latency });
@@ -24,14 +24,7 @@ test.for([3, 5, 7, 9])(
 );
 
 test("the longest axis is horizontal, and sites without latency between them coincide", () => {
-  const points = [
-    [3, 0],
-    [0, 2],
-    [5, 5],
-    [5, 5],
-    [7, 1],
-    [10, 2],
-  ].map(([x, y]) => ({ x, y }));
+  const points = pairsOf("3-0 0-2 5-5 5-5 7-1 10-2").map(([x, y]) => ({ x, y }));
   const layout = byLatency(distances(points));
   expect(layout.map(({ x, y }) => ({ x: Math.round(x / 50) / 20, y: Math.round(y / 50) / 20 }))).toEqual(points);
 });

@@ -82,15 +82,13 @@ test.for([
 });
 
 describe("a node that starts later", () => {
+  const getting = (stamp: number) => (probe) => probe.stored(40, 2, relayed(version("k", 1, stamp)));
+
   test.for([
     ["the latest version only", "1 startedLater", () => {}],
     ["it until it arrives", "1 done", (_, deliver) => deliver(40, 2)],
-    ["it or a newer value of its writer", "1 done", (probe) => probe.stored(40, 2, relayed(version("k", 1, 25)))],
-    [
-      "it, whatever older value it gets",
-      "1 startedLater",
-      (probe) => probe.stored(40, 2, relayed(version("k", 1, 10))),
-    ],
+    ["it or a newer value of its writer", "1 done", getting(25)],
+    ["it, whatever older value it gets", "1 startedLater", getting(10)],
     [
       "nothing that it had in an earlier life",
       "1 done",

@@ -6,25 +6,13 @@ import { folderWith, gossipsim } from "../../cli/support.ts";
 import { reportOf } from "../support.ts";
 
 test.each([
-  [
-    [
-      { a: 1, b: 2 },
-      { b: 2, a: 1 },
-    ],
-    null,
-  ],
-  [[new Set([1, 2]), new Set([2, 1])], null],
-  [[1, "1", 1], 'state is "1" on node 2; 1 on nodes 1, 3'],
-  [
-    [
-      [1, 2],
-      [2, 1],
-    ],
-    "state[0] is 1 on node 1; 2 on node 2 (2 of 2 entries differ)",
-  ],
-  [[new Map([["k", Buffer.of(10)]]), new Map()], 'state["k"] is 0x0a on node 1; missing on node 2'],
-  [["a", "b"].map((end) => "x".repeat(99) + end), expect.stringMatching(/^state is …x+a" on node 1; …x+b" on node 2$/)],
-])("compares the states %j", (states, text) => {
+  [null, { a: 1, b: 2 }, { b: 2, a: 1 }],
+  [null, new Set([1, 2]), new Set([2, 1])],
+  ['state is "1" on node 2; 1 on nodes 1, 3', 1, "1", 1],
+  ["state[0] is 1 on node 1; 2 on node 2 (2 of 2 entries differ)", [1, 2], [2, 1]],
+  ['state["k"] is 0x0a on node 1; missing on node 2', new Map([["k", Buffer.of(10)]]), new Map()],
+  [expect.stringMatching(/^state is …x+a" on node 1; …x+b" on node 2$/), `${"x".repeat(99)}a`, `${"x".repeat(99)}b`],
+])("the difference between the nodes' states is %s (%#)", (text, ...states) => {
   expect(formatDisagreement(states.map((state, index) => [index + 1, snapshotOf(state)]))).toEqual(text);
 });
 

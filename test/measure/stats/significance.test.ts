@@ -55,12 +55,8 @@ test.for([
 
 test("the advice discounts the effect, and always asks for more seeds", () => {
   // 0.7 × √20 = 3.13 is just under the table's 3.174.
-  const advice = [
-    [0, 1, 2],
-    [1, 1, 1, 1, 1],
-    [1, -1],
-  ].map((sample) => seedsToShow(sample, { metric: "", tests: 1 }));
-  expect(advice).toEqual([50, 10, null]);
+  const advice = (...sample: number[]) => seedsToShow(sample, { metric: "", tests: 1 });
+  expect([advice(0, 1, 2), advice(1, 1, 1, 1, 1), advice(1, -1)]).toEqual([50, 10, null]);
 });
 
 test("Fisher's test is hypergeometric for groups of different sizes", () => {

@@ -1,5 +1,6 @@
 import { expect, it, test } from "vitest";
 import { Histogram } from "../../../src/measure/stats/histogram.ts";
+import { pairBySeed } from "../../../src/measure/stats/pair-by-seed.ts";
 import { maxExactValues, Sample } from "../../../src/measure/stats/sample.ts";
 import { replicate, studentT975, summarize, summarizeTally } from "../../../src/measure/stats/statistics.ts";
 import fc from "../../property.ts";
@@ -86,6 +87,18 @@ test("a tally has the summary of its sample", async () => {
         sample.map((value) => [value, { count: sample.filter((other) => other === value).length }]),
       );
       expect(summarizeTally(tally)).toEqual(summarize(sample));
+    }),
+  );
+});
+
+const runs = (side: string) =>
+  fc.uniqueArray(fc.integer({ min: 0, max: 4 })).map((seeds) => seeds.map((seed) => ({ seed, side })));
+
+test("pairs are the inner join on the seed, whatever the order and length of each side", async () => {
+  await fc.assert(
+    fc.property(runs("before"), runs("after"), (before, after) => {
+      const product = after.flatMap((is) => before.map((was) => [was, is] as const));
+      expect(pairBySeed(before, after)).toEqual(product.filter(([was, is]) => was.seed === is.seed));
     }),
   );
 });

@@ -2,10 +2,9 @@ import { expect, test } from "vitest";
 import { boundProbe, pathBound } from "../../../src/measure/updates/bound.ts";
 import fc from "../../property.ts";
 import { isRelease } from "../../tier.ts";
-import { clusterOf, ids, pairsOf } from "../rig.ts";
+import { clusterOf, ids, ms, pairsOf } from "../rig.ts";
 import { reportOf, scenarioOf } from "../support.ts";
 
-const ms = 1e6;
 /** What a node spends on a message with one info, by default. */
 const work = 64e3;
 
@@ -126,11 +125,7 @@ test("a link whose latency changes counts with its lowest", () => {
 });
 
 test("each end of a hop takes the processing of its site's fastest node", () => {
-  const nodes = [
-    [0, 1],
-    [0, 5],
-    [1, 2],
-  ].map(([site, group]) => ({ site, group }));
+  const nodes = pairsOf("0-1 0-5 1-2").map(([site, group]) => ({ site, group }));
   const groupHosts = [1, 2, 5].map((group) => ({ group, processing: { message: 100 * group, info: group } }));
   expect(pathBound(scenarioWith({ nodes }, { groupHosts }))(2, 3)).toBe(101 + 10 + 202);
 });

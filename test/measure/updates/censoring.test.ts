@@ -12,6 +12,7 @@ import { tryScenario } from "../../../src/tools/explore/trial.ts";
 import fc from "../../property.ts";
 import { decidingCaseProbe, run } from "../../running.ts";
 import { isRelease } from "../../tier.ts";
+import { ids } from "../rig.ts";
 import { quietStar, reportOf, scenarioOf } from "../support.ts";
 
 const [ms, second] = [1e6, 1e9];
@@ -59,15 +60,9 @@ describe("a version that a live node lacks at the end", () => {
 
   test("counts in the parts of a run that it belongs to, and in no others", () => {
     const limit = (part: object) => ({ max: "1 s", ...part });
-    const parts = [
-      { keys: "x" },
-      { nodes: [3] },
-      { from: "8 s" },
-      { keys: "sentinel" },
-      { nodes: [2] },
-      { to: "8 s", keys: "*" },
-    ];
-    const { verdicts } = neverReaching3({ expect: { "dissemination.t100": parts.map(limit) } });
+    const inside = [{ keys: "x" }, { nodes: [3] }, { from: "8 s" }];
+    const outside = [{ keys: "sentinel" }, { nodes: [2] }, { to: "8 s", keys: "*" }];
+    const { verdicts } = neverReaching3({ expect: { "dissemination.t100": [...inside, ...outside].map(limit) } });
     expect(verdicts.map(({ met }) => met)).toEqual([false, false, false, true, true, true]);
   });
 
@@ -272,7 +267,6 @@ test("making a partition permanent never turns a violated limit on time into a m
     isOpenLoop: fc.boolean(),
   });
   const property = fc.property(world, ({ seed, nodes, side, preset, at, lasts, restartAt, window, isOpenLoop }) => {
-    const ids = Array.from({ length: nodes }, (_, index) => index + 1);
     const cut = Math.min(side, nodes - 1);
     const fieldsWith = (end: object) => ({
       seed,
@@ -283,7 +277,7 @@ test("making a partition permanent never turns a violated limit on time into a m
       ...(isOpenLoop ? openLoop(nodes, preset) : {}),
       measure: window,
       faults: [
-        { partition: [ids.slice(0, cut), ids.slice(cut)], at: `${at} s`, ...end },
+        { partition: [ids(cut), ids(nodes).slice(cut)], at: `${at} s`, ...end },
         ...(restartAt === null ? [] : [{ crash: [nodes], at: `${restartAt} s`, restart: "1 s" }]),
       ],
     });

@@ -75,11 +75,8 @@ describe("the user's keys", () => {
     const [own, nodes, all] = [{}, { keys: ["node:*"] }, { keys: "*" }].map((measure) =>
       reportOf({ ...small, workload: [item("x")], measure }),
     );
-    expect([own, nodes, all].map(({ measurements }) => measurements.dissemination.keys)).toEqual([
-      ["x"],
-      ["node:*"],
-      undefined,
-    ]);
+    const keys = [own, nodes, all].map(({ measurements }) => measurements.dissemination.keys);
+    expect(keys).toEqual([["x"], ["node:*"], undefined]);
     expect(all.metrics["dissemination.published"]).toBeGreaterThan(1 + nodes.metrics["dissemination.published"]);
     // Only the split into updates and background follows the keys.
     const counted = ({ costs: _, perSecond: { updates: __, ...series }, ...rest }) => ({ ...rest, series });
@@ -102,9 +99,8 @@ describe("the user's keys", () => {
 
   test("--set takes a pattern without quotes", () => {
     const text = JSON.stringify({ name: "a", ...small, network: { sites: { latency: "1 ms" } } });
-    expect(parseScenario({ file: "a.yaml", text, read: () => "", overrides: ["measure.keys=*"] }).measure.keys).toEqual(
-      ["*"],
-    );
+    const { measure } = parseScenario({ file: "a.yaml", text, read: () => "", overrides: ["measure.keys=*"] });
+    expect(measure.keys).toEqual(["*"]);
   });
 
   test("{seq} never repeats a key, whoever publishes it", () => {

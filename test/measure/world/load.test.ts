@@ -80,27 +80,21 @@ test.for([
   expect(probe.isOverloaded()).toBe(isOverloaded);
 });
 
+const stored = (time: number, entryLength: number, hops = 0) => ({ time, entryLength, hops });
+
 test.for([
-  ["an update ten times as large as the later half's", "uplink", [[50, 0, 1000]], true],
-  ["a larger one", "uplink", [[50, 0, 1001]], false],
-  [
-    "a larger one that is passed on",
-    "uplink",
-    [
-      [10, 0, 1001],
-      [49, 1, 1001],
-    ],
-    false,
-  ],
-  ["a larger one that was over long before", "uplink", [[10, 0, 1001]], true],
-  ["a burst of small ones", "uplink", Array(11).fill([50, 0, 100]), false],
-  ["a larger one, which is no more work", "processor", [[50, 0, 1001]], true],
-  ["a burst of small ones", "processor", Array(11).fill([50, 0, 1]), false],
+  ["an update ten times as large as the later half's", "uplink", [stored(50, 1000)], true],
+  ["a larger one", "uplink", [stored(50, 1001)], false],
+  ["a larger one that is passed on", "uplink", [stored(10, 1001), stored(49, 1001, 1)], false],
+  ["a larger one that was over long before", "uplink", [stored(10, 1001)], true],
+  ["a burst of small ones", "uplink", Array(11).fill(stored(50, 100)), false],
+  ["a larger one, which is no more work", "processor", [stored(50, 1001)], true],
+  ["a burst of small ones", "processor", Array(11).fill(stored(50, 1)), false],
 ])("a backlog of 50 s that began with %s, at the %s", ([, kind, earlier, isOverloaded]) => {
   const probe = saturationOf(100 * s, [{ infos: [], from: [1], at: 0, every: s }]);
   const load = { ...idle, backlog: 50 * s, currentBacklog: 50 * s };
   probe.nodeUp(0, 1, null, kind === "processor" ? load : idle);
-  for (const [time, hops, entryLength] of [...earlier, [75, 0, 100]]) probe.stored(time * s, 1, { hops, entryLength });
+  for (const { time, ...info } of [...earlier, stored(75, 100)]) probe.stored(time * s, 1, info);
   probe.queues(100 * s, kind === "processor" ? [] : [queue(kind, 1, load)]);
   expect(probe.isOverloaded()).toBe(isOverloaded);
 });

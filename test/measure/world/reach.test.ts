@@ -1,6 +1,10 @@
 import { expect, test } from "vitest";
+import { FaultLog } from "../../../src/measure/impact/active-fault.ts";
+import { followLiveness } from "../../../src/measure/world/liveness.ts";
+import { Paths } from "../../../src/measure/world/paths.ts";
 import { reachProbe } from "../../../src/measure/world/reach.ts";
 import { between, clusterOf, degrade, ids, partition, start, withTable } from "../rig.ts";
+import { scenarioOf } from "../support.ts";
 
 const free = clusterOf(4);
 const line = clusterOf(4, { cluster: { nodes: 4, overlay: "line" } });
@@ -100,4 +104,22 @@ test("a cut separates nodes only if an outage has not already done so", () => {
   const further = partition([3], [4]);
   probe.fault(3, further, true);
   expect([probe.separates(further), probe.separates({ kind: "crash", nodes: [2] })]).toEqual([true, false]);
+});
+
+test("only a permanent barrier keeps nodes from ever connecting", () => {
+  const faults = [{ at: "1 s", linkDown: { between: [1, 2] }, for: "1 s" }];
+  const scenario = scenarioOf({ duration: "5 s", cluster: { nodes: 4, overlay: "line" }, faults });
+  const log = new FaultLog(scenario);
+  log.fault(1, scenario.faults[0], true, 0);
+  const paths = new Paths({ scenario, hasOverlay: true }, {}, log);
+  expect(paths.isBarred(1, 4)).toBe(false);
+  paths.barriers = [{ hitsFrom: (from, to) => from === 3 && to === 4 }];
+  expect([paths.isBarred(1, 3), paths.isBarred(1, 4), paths.isBarred(4, 1)]).toEqual([false, true, false]);
+});
+
+test.for([63, 64, 65, 128, 1000])("all of %i nodes stay live until they go down", (count) => {
+  const probe = followLiveness(() => {});
+  for (const node of ids(count)) probe.nodeUp(0, node);
+  probe.nodeDown(1, 2);
+  expect(ids(count + 1).filter((node) => !probe.isLive(node))).toEqual([2, count + 1]);
 });

@@ -72,16 +72,10 @@ test("categories without error bars can be reordered too", () => {
 });
 
 test.each([
-  [
-    { min: "200 ms", max: "0.5 s" },
-    { min: 2e8, max: 5e8 },
-  ],
-  [
-    { title: "delay [s]", max: 3 },
-    { max: 3e9, unit: { name: "s", size: 1e9 } },
-  ],
-  [{ unit: "200 ms" }, { unit: { name: "", size: 2e8 } }],
-])("the axis %j", (settings, extent) => {
+  ["a range", { min: "200 ms", max: "0.5 s" }, { min: 2e8, max: 5e8 }],
+  ["a unit in its title", { title: "delay [s]", max: 3 }, { max: 3e9, unit: { name: "s", size: 1e9 } }],
+  ["a quantity as its unit", { unit: "200 ms" }, { unit: { name: "", size: 2e8 } }],
+])("an axis takes %s", (_, settings, extent) => {
   expect(extentOf(styled({ x: settings }).x, [0, 1e9])).toMatchObject(extent);
 });
 

@@ -43,12 +43,8 @@ describe("the worst value", () => {
   });
 
   it("meets a bound that it equals; a missing value violates every bound", () => {
-    expect(verdict({ max: 5 }, [5]).met).toBe(true);
-    expect(verdict({ max: 5 }, [6]).met).toBe(false);
-    expect(verdict({ min: 5 }, [5]).met).toBe(true);
-    expect(verdict({ min: 5 }, [4]).met).toBe(false);
-    expect(verdict({ max: 5 }, [null]).met).toBe(false);
-    expect(verdict({ min: 5 }, [null]).met).toBe(false);
+    expect([5, 6, null].map((value) => verdict({ max: 5 }, [value]).met)).toEqual([true, false, false]);
+    expect([5, 4, null].map((value) => verdict({ min: 5 }, [value]).met)).toEqual([true, false, false]);
   });
 
   it("there is one for each bound, with its worst seed", () => {
@@ -66,23 +62,23 @@ describe("a verdict in words", () => {
     return `${subject}: ${finding}`;
   };
   const mebi = 1024 * 1024;
+  const [low, high, limit] = [30 * mebi, 41.2 * mebi, 40 * mebi];
 
-  it("says how far off the value is, and which seed was the worst", () => {
-    expect(words({ max: 40 * mebi }, [30 * mebi, 41.2 * mebi])).toBe(
-      "bytes.total: 41.2 MiB, at most 40 MiB expected (3.00 % over; worst seed 2)",
-    );
-    expect(words({ max: 40 * mebi, over: "mean" }, [30 * mebi, 41.2 * mebi])).toBe(
-      "bytes.total: mean 35.6 MiB, at most 40 MiB expected",
-    );
-    expect(words({ min: 40 * mebi, max: 50 * mebi }, [30 * mebi])).toBe(
-      "bytes.total: 30 MiB, at most 50 MiB and at least 40 MiB expected (25 % under)",
-    );
-    expect(words({ metric: "redundancy", max: 0.6 }, [0.624])).toBe(
-      "redundancy: 62.4 %, at most 60 % expected (2.40 points over)",
-    );
-    expect(words({ metric: "connections.failed", max: 0 }, [2])).toBe(
-      "connections.failed: 2, at most 0 expected (over)",
-    );
+  it.each([
+    ["bytes.total", { max: limit }, [low, high], "41.2 MiB, at most 40 MiB expected (3.00 % over; worst seed 2)"],
+    ["bytes.total", { max: limit, over: "mean" }, [low, high], "mean 35.6 MiB, at most 40 MiB expected"],
+    [
+      "bytes.total",
+      { min: limit, max: 50 * mebi },
+      [low],
+      "30 MiB, at most 50 MiB and at least 40 MiB expected (25 % under)",
+    ],
+    ["redundancy", { max: 0.6 }, [0.624], "62.4 %, at most 60 % expected (2.40 points over)"],
+    ["connections.failed", { max: 0 }, [2], "2, at most 0 expected (over)"],
+    ["membership.time", { max: 5 * second }, [null], "never, at most 5 s expected"],
+    ["membership.time", { max: 5 * second }, [1, null, null], "never (seeds 2, 3), at most 5 s expected"],
+  ])("says how far off %s is from %j, and in which seeds: %j", (metric, bounds, values, finding) => {
+    expect(words({ metric, ...bounds }, values)).toBe(`${metric}: ${finding}`);
   });
 
   it("names the part of the run", () => {
@@ -98,12 +94,6 @@ describe("a verdict in words", () => {
   it("says why there is no value", () => {
     const nothing = { value: null, why: "nothing" } as const;
     const ended = { value: null, why: "ended" } as const;
-    expect(words({ metric: "membership.time", max: 5 * second }, [null])).toBe(
-      "membership.time: never, at most 5 s expected",
-    );
-    expect(words({ metric: "membership.time", max: 5 * second }, [1, null, null])).toBe(
-      "membership.time: never (seeds 2, 3), at most 5 s expected",
-    );
     const t99 = { metric: "dissemination.t99.max", max: second };
     expect(words({ ...t99, scope: { ...whole, keys: "load:*" } }, [nothing, nothing])).toBe(
       "dissemination.t99.max of load:*: no info was published (all 2 seeds), at most 1 s expected",

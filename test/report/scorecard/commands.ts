@@ -20,13 +20,8 @@ export const healthy = {
   ...{ "workload.updates": 100, "workload.sources": 8, "workload.kinds": 2, "workload.overtaken": 0, "app.errors": 0 },
   ...{ "dissemination.published": 100, "dissemination.incomplete": 0, "dissemination.delivered": 1 },
   ...{ "dissemination.beforeEnd": 1, "readable.keys": 8, "readable.pending": 0, "readable.growth": 0 },
-  ...{
-    connected: 1,
-    "membership.share": 1,
-    "membership.falseDeaths": 0,
-    "detection.undetected": 0,
-    "gauges.converged": 1,
-  },
+  ...{ connected: 1, "membership.share": 1, "membership.falseDeaths": 0 },
+  ...{ "detection.undetected": 0, "gauges.converged": 1 },
   ...{ [median]: 1e8, [tail]: 3e8, "catchUp.max": 1e9, "detection.dead.max": 5e9, "membership.time": 1e9 },
   ...{ [wire]: 1e6, "bytes.total": 5e5, [busiest]: 1e4, "steady.wirePerSecond": 1e5, "steady.needs": 0 },
 };

@@ -185,6 +185,9 @@ test.each([
   ["latency", { network: { sites: { latency: "2 ms" } } }, false],
   ["loss", { network: { ...base.network, loss: "1 %" } }, false],
   ["faults", { faults: [{ at: "500 ms", for: "1 ms", pause: 2 }] }, false],
+  ["processing", { host: { processing: { message: "1 ms" } } }, false],
+  ["a timeout", { network: { ...base.network, connectTimeout: "7 s" } }, false],
+  ["the time of an update", { workload: [{ ...base.workload[0], at: "1 ms" }] }, false],
   ["topology", { cluster: { nodes: 2, overlay: "line" } }, true],
   ...["cockroach-25.4", "gossipsim", "memberlist-lan", "consul-wan", "dskit"].map((preset) => [
     `the preset ${preset}`,
@@ -313,18 +316,6 @@ test.for([
   expect(tunedCardOf(Object.fromEntries(runs)).sentences).toEqual(
     claims.map((claim) => `${claim}, and worse in no row.`),
   );
-});
-
-test.for([
-  [{ cluster: { nodes: 3 } }, false],
-  [{ host: { processing: { message: "1 ms" } } }, false],
-  [{ network: { ...base.network, connectTimeout: "7 s" } }, false],
-  [{ workload: [{ ...base.workload[0], at: "1 ms" }] }, false],
-  [{ protocol: { preset: "gossipsim" } }, true],
-  [{ duration: "2 s" }, true],
-])("%j leaves the conditions the same: %s", ([changed, isSame]) => {
-  const [a, b] = [{}, changed].map((fields) => reportedScenario(scenarioOf({ ...base, ...fields })));
-  expect(hasSameConditions(a, b)).toBe(isSame);
 });
 
 const costed = (metrics) => ({ metrics: { "bytes.wirePerUpdate": 1, "bytes.backgroundWireRate": 100, ...metrics } });

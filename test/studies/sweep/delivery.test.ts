@@ -9,7 +9,7 @@ import { sweepPage } from "../../../src/studies/sweep/report/sweep-page.ts";
 import { sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
 import { sweepTerminal } from "../../../src/studies/sweep/report/terminal.ts";
 import { bestPointsIn } from "../../report/scorecard/commands.ts";
-import { makeSweep, names } from "./support.ts";
+import { analysisOf, makeSweep, names } from "./support.ts";
 
 const second = 1e9;
 const options = { pictures: [], command: "", commandOf: () => "", pageOf: () => null, setLine: String };
@@ -65,16 +65,13 @@ describe("a point that delivered less", () => {
 });
 
 test("no point is recommended where none delivered anything", () => {
-  const dead = makeSweep(
-    { axes: [names("protocol.policy", ["a", "b"])], metrics: ["bytes.total"] },
-    ([level], seed) => ({
-      "bytes.total": [2000, 1000][level!]! + seed,
-      "dissemination.published": 100,
-      "dissemination.incomplete": 100,
-      "dissemination.delivered": 0,
-    }),
-  );
-  const analysis = analyseSweep({ ...dead, expect: sweep.expect });
+  const axes = [names("protocol.policy", ["a", "b"])];
+  const analysis = analysisOf({ axes, metrics: ["bytes.total"], expect: sweep.expect }, ([level], seed) => ({
+    "bytes.total": [2000, 1000][level!]! + seed,
+    "dissemination.published": 100,
+    "dissemination.incomplete": 100,
+    "dissemination.delivered": 0,
+  }));
   for (const text of [sweepTerminal(analysis, 120, String), htmlOf(sweepPage(analysis, options).body).text]) {
     expect(text).toMatch(/delivered\b.*\b0.%.*\b0.%.*no ratios/s);
     expect(text).not.toMatch(/best:|is better|protocol\.policy=b/);
@@ -90,16 +87,13 @@ test("categories are not joined by a line, and each has its own bound", () => {
 });
 
 test("a point that is cheaper because it published less has not delivered less", () => {
-  const lighter = makeSweep(
-    { axes: [names("workload", ["busy", "quiet"])], metrics: ["bytes.total"] },
-    ([level], seed) => ({
-      "bytes.total": [2000, 1000][level!]! + seed,
-      "dissemination.published": [100, 50][level!]!,
-      "dissemination.incomplete": 0,
-      "dissemination.delivered": 1,
-    }),
-  );
-  const analysis = analyseSweep(lighter);
+  const axes = [names("workload", ["busy", "quiet"])];
+  const analysis = analysisOf({ axes, metrics: ["bytes.total"] }, ([level], seed) => ({
+    "bytes.total": [2000, 1000][level!]! + seed,
+    "dissemination.published": [100, 50][level!]!,
+    "dissemination.incomplete": 0,
+    "dissemination.delivered": 1,
+  }));
   expect([sweepScorecard(analysis).sentences, bestPointsIn(analysis)]).toEqual([[], []]);
 });
 

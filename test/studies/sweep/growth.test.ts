@@ -7,6 +7,7 @@ import { fitPowerLaw, growths } from "../../../src/studies/sweep/report/growth.t
 import { sweepStatistics } from "../../../src/studies/sweep/report/statistics.ts";
 import { sweepPage } from "../../../src/studies/sweep/report/sweep-page.ts";
 import { sweepTerminal } from "../../../src/studies/sweep/report/terminal.ts";
+import { pairsOf } from "../../measure/rig.ts";
 import fc, { cases } from "../../property.ts";
 import { analysisOf, makeSweep, names, noise, numbers, statisticsOf } from "./support.ts";
 
@@ -26,20 +27,11 @@ describe("fitPowerLaw", () => {
 
   it("agrees with a manual calculation", () => {
     // In powers of two: x 0, 1, 2 with costs 0, 2; 3; 4, 6. Sxx = 4, Sxy = 8, Syy = 20: the exponent is 2, the rest 4.
-    const sample = [
-      { x: 1, cost: 1 },
-      { x: 1, cost: 4 },
-      { x: 2, cost: 8 },
-      { x: 4, cost: 16 },
-      { x: 4, cost: 64 },
-    ];
+    const sample = pairsOf("1-1 1-4 2-8 4-16 4-64").map(([x, cost]) => ({ x, cost }));
     const law = fitPowerLaw(sample)!;
     expect(law).toMatchObject({ count: 5, factor: 2, exponent: 2, r2: 0.8, between: [2, 2] });
     // sqrt(4 / 3 / 4) of t(3) = 3.182
-    expect(law.interval).toEqual([
-      Number((2 - 3.182 / Math.sqrt(3)).toFixed(6)),
-      Number((2 + 3.182 / Math.sqrt(3)).toFixed(6)),
-    ]);
+    expect(law.interval).toEqual([-1, 1].map((sign) => Number((2 + (sign * 3.182) / Math.sqrt(3)).toFixed(6))));
   });
 
   it("detects a curve that is no power law by its local exponents", () => {

@@ -2,18 +2,13 @@ import { millisecond } from "../../../src/kernel/time.ts";
 import { isScored } from "../../../src/report/scorecard/rows.ts";
 import { metrics } from "../../../src/scenario/metrics/catalog.ts";
 import type { SweepResult } from "../../../src/studies/sweep/report/sweep.ts";
-import { type MadeRun, makeSweep, names, noise, numbers, together } from "./support.ts";
+import { ids } from "../../measure/rig.ts";
+import { makeSweep, names, noise, numbers, together } from "./support.ts";
 
 const nodes = numbers("cluster.nodes", [65, 130, 195]);
 const stamps = names("protocol.highWaterStamps", ["full", "delta"]);
-const loss = numbers("network.loss", [0, 0.01, 0.02, 0.03, 0.04, 0.05], {
-  unit: "share",
-  levels: [0, 1, 2, 3, 4, 5].map((percent) => ({
-    label: `${percent} %`,
-    values: [`${percent} %`],
-    number: percent / 100,
-  })),
-});
+const percentLevel = (percent: number) => ({ label: `${percent} %`, values: [`${percent} %`], number: percent / 100 });
+const loss = numbers("network.loss", [], { unit: "share", levels: [0, 1, 2, 3, 4, 5].map(percentLevel) });
 const version = together("version", ["protocol.preset", "protocol.highWaterStamps"], {
   "v2.0": ["cockroach-2.0", "full"],
   "v2.1": ["cockroach-2.1", "full"],
@@ -28,7 +23,7 @@ const noRows = Object.fromEntries(
 );
 
 /** What a run of so many nodes might show: each seed has its luck, which the levels share. */
-function run(count: number, seed: number, traits: { delta?: boolean; loss?: number; fast?: boolean } = {}): MadeRun {
+function run(count: number, seed: number, traits: { delta?: boolean; loss?: number; fast?: boolean } = {}) {
   const luck = 0.9 + 0.2 * noise(seed);
   const chance = 1 + 0.01 * (noise(seed, count) - 0.5);
   const bytes = Math.round(180 * count * count * (traits.delta ? 0.58 : 1) * luck * chance);
@@ -48,18 +43,16 @@ function run(count: number, seed: number, traits: { delta?: boolean; loss?: numb
 
 /** The cases that every text of a sweep has to cope with. */
 export const madeSweeps: Readonly<Record<string, () => SweepResult>> = {
-  "one-axis": () => makeSweep({ axes: [nodes], seeds: seeds(20) }, ([level], seed) => run(65 * (level! + 1), seed)),
+  "one-axis": () => makeSweep({ axes: [nodes], seeds: ids(20) }, ([level], seed) => run(65 * (level! + 1), seed)),
   "two-axes": () =>
     makeSweep(
-      { axes: [nodes, stamps], seeds: seeds(20), metrics: ["membership.time", "bytes.total", "redundancy"] },
+      { axes: [nodes, stamps], seeds: ids(20), metrics: ["membership.time", "bytes.total", "redundancy"] },
       (at, seed) => run(65 * (at[0]! + 1), seed, { delta: at[1] === 1 }),
     ),
   "three-axes": () =>
     makeSweep({ axes: [nodes, loss, version], seeds: [7, 8, 11] }, (at, seed) => {
       const made = run(65 * (at[0]! + 1), seed, { loss: at[1]! / 100, fast: at[2]! > 0, delta: at[2] === 2 });
-      return typeof made === "object" && at[1] === 5 && at[2] === 0 && seed === 8
-        ? { ...made, "membership.time": null }
-        : made;
+      return at[1] === 5 && at[2] === 0 && seed === 8 ? { ...made, "membership.time": null } : made;
     }),
   incomplete: () =>
     makeSweep({ axes: [nodes, stamps] }, (at, seed) => {
@@ -71,7 +64,7 @@ export const madeSweeps: Readonly<Record<string, () => SweepResult>> = {
     makeSweep(
       { axes: [loss], seeds: [1], metrics: ["dissemination.t99.p99", "hops.max"], description: "" },
       ([level], seed) => ({
-        ...(run(65, seed) as object),
+        ...run(65, seed),
         "dissemination.t99.p99": level === 5 ? null : (100 + 30 * level!) * millisecond,
       }),
     ),
@@ -101,8 +94,4 @@ const drawn = numbers(
 
 function samplePoints(count: number): [number, number][] {
   return Array.from({ length: count }, (_, index) => [(index * 17) % count, Math.floor(6 * noise(index, 5))]);
-}
-
-function seeds(count: number): number[] {
-  return Array.from({ length: count }, (_, index) => index + 1);
 }

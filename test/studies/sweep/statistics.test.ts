@@ -5,17 +5,9 @@ import { numbers, statisticsOf } from "./support.ts";
 const nodes = numbers("cluster.nodes", [10, 20]);
 
 it("has the metrics of the sweep in their order, then the key metrics", () => {
-  const { metrics } = statisticsOf(
-    { axes: [nodes], metrics: ["bytes.wire", "callbacks", "membership.time"] },
-    () => ({}),
-  );
-  expect(metrics.slice(0, 5).map(({ name }) => name)).toEqual([
-    "bytes.wire",
-    "callbacks",
-    "membership.time",
-    "membership.share",
-    "settled.time",
-  ]);
+  const asked = ["bytes.wire", "callbacks", "membership.time"];
+  const { metrics } = statisticsOf({ axes: [nodes], metrics: asked }, () => ({}));
+  expect(metrics.slice(0, 5).map(({ name }) => name)).toEqual([...asked, "membership.share", "settled.time"]);
   expect(metrics).toHaveLength(94);
 });
 
@@ -43,14 +35,8 @@ it("excludes unfinished runs and seeds without a value", () => {
   });
   expect(points[0]!.seeds).toEqual([1, 4, 5]);
   const time = points[0]!.metrics.get("membership.time")!;
-  expect(time).toMatchObject({
-    missing: [4],
-    over: { count: 2, mean: 3 },
-    values: [
-      { seed: 1, value: 1 },
-      { seed: 5, value: 5 },
-    ],
-  });
+  const values = [1, 5].map((seed) => ({ seed, value: seed }));
+  expect(time).toMatchObject({ missing: [4], over: { count: 2, mean: 3 }, values });
   expect(meanOfAll(time)).toBeNull();
   expect(meanOfAll(points[0]!.metrics.get("bytes.total")!)).toBe(0);
   const overhead = points[1]!.metrics.get("bound.overhead")!;

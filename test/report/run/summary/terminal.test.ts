@@ -7,13 +7,11 @@ import { madeReport, madeReports } from "../../made-reports.ts";
 import { makeMeasurements } from "../../make-measurements.ts";
 import { reportOf } from "../../simulated-report.ts";
 
-describe("terminalSummary", () => {
-  it.each(Object.keys(madeReports))("reads well: %s", async (name) => {
-    const text = terminalSummary(madeReport(name), 100);
-    for (const line of text.split("\n").slice(1)) expect(line.length).toBeLessThanOrEqual(100);
-    expect(text).not.toMatch(/NaN|undefined|null|Infinity| $/m);
-    await expect(text).toMatchFileSnapshot(`snapshots/terminal-${name}.txt`);
-  });
+it.each(Object.keys(madeReports))("the terminal's summary reads well: %s", async (name) => {
+  const text = terminalSummary(madeReport(name), 100);
+  for (const line of text.split("\n").slice(1)) expect(line.length).toBeLessThanOrEqual(100);
+  expect(text).not.toMatch(/NaN|undefined|null|Infinity| $/m);
+  await expect(text).toMatchFileSnapshot(`snapshots/terminal-${name}.txt`);
 });
 
 describe("formatMembership", () => {
@@ -75,17 +73,8 @@ test("`scorecard` adds a row, keeps the others, and changes no event", { tags: "
 });
 
 test("a number is never parted from its unit", () => {
-  const quantities = [
-    "> 55 s",
-    "2 min 5 s",
-    "3.71 KiB/s",
-    "99 %",
-    "4.43 ×",
-    "60 µs",
-    "node 3",
-    "a: { b: c, d: e }",
-    "b ::error::",
-  ];
+  const withUnits = ["> 55 s", "2 min 5 s", "3.71 KiB/s", "99 %", "4.43 ×", "60 µs"];
+  const quantities = [...withUnits, "node 3", "a: { b: c, d: e }", "b ::error::"];
   for (let room = 1; room < 60; room++) {
     const text = wrap(quantities.join(", and "), room).join("\n");
     for (const quantity of quantities) expect(text).toContain(quantity);
