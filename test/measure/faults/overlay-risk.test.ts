@@ -6,6 +6,7 @@ import { formatOverlayFacts } from "../../../src/report/run/summary/overlay-fact
 import { rowsFor } from "../../../src/report/scorecard/rows.ts";
 import { standingOf } from "../../../src/report/scorecard/standing.ts";
 import fc, { cases } from "../../property.ts";
+import { pairsOf } from "../rig.ts";
 import { reportOf, scenarioOf } from "../support.ts";
 
 const update = { key: "k", from: 1, at: "2 s", size: "100 B" };
@@ -15,6 +16,14 @@ const fieldsOf = (overlay: unknown, nodes: number, fields: object = {}) => ({
   cluster: { nodes, overlay },
   workload: [update],
   ...fields,
+});
+
+test.each([
+  ["a line, the lower of its two middle nodes", 4, "1-2 2-3 3-4", { node: 2, cutOff: 1 }],
+  ["two triangles, the node that they share", 5, "1-2 2-3 3-1 3-4 4-5 5-3", { node: 3, cutOff: 2 }],
+  ["a ring, none", 4, "1-2 2-3 3-4 4-1", { node: 1, cutOff: 0 }],
+])("the crash that splits most is, in %s", (_, nodes, edges, worst) => {
+  expect(worstCrash(nodes, pairsOf(edges))).toEqual(worst);
 });
 
 describe("the worst single crash", () => {

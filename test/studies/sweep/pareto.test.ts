@@ -7,7 +7,31 @@ import { numbers, statisticsOf } from "./support.ts";
 type Costs = [number | null, number | null];
 
 describe("paretoFront", () => {
-  it("is empty without points", () => {
+  it("keeps equal points, and the better one of two that share one cost", () => {
+    const items: Costs[] = [
+      [3, 1],
+      [1, 4],
+      [1, 3],
+      [2, 2],
+      [2, 2],
+      [3, 2],
+      [4, 1],
+    ];
+    expect(paretoFront(items, (item) => item)).toEqual([
+      [1, 3],
+      [2, 2],
+      [2, 2],
+      [3, 1],
+    ]);
+  });
+
+  it("never contains a point without a cost", () => {
+    const items: Costs[] = [
+      [null, 0],
+      [0, null],
+      [5, 5],
+    ];
+    expect(paretoFront(items, (item) => item)).toEqual([[5, 5]]);
     expect(paretoFront([], (item: Costs) => item)).toEqual([]);
   });
 
@@ -33,7 +57,6 @@ describe("sweepFront", () => {
   const axes = [numbers("protocol.maxHops", [1, 2, 3, 4])];
   const times = [40, 30, 10, 20];
   const sizes = [1, 2, 9, 4];
-  const plane = { time: "membership.time", bytes: "bytes.total" };
 
   it("uses the first time and the first size among the metrics", () => {
     expect(planeOf(["redundancy", "settled.time", "bytes.wire", "membership.time", "bytes.total"])).toEqual({
@@ -51,7 +74,8 @@ describe("sweepFront", () => {
     }));
     // Point 2 would be the fastest, had it always got there.
     expect(sweepFront(statistics)).toEqual({
-      ...plane,
+      time: "membership.time",
+      bytes: "bytes.total",
       points: [3, 1, 0],
       groups: [{ levels: [null], points: [3, 1, 0], equals: [] }],
     });
@@ -67,7 +91,8 @@ describe("sweepFront", () => {
       const pointAt = (hops: number, nodes: number) =>
         statistics.points.find(({ levels }) => levels[0] === hops && levels[1] === nodes)!.point;
       expect(sweepFront(statistics)).toEqual({
-        ...plane,
+        time: "membership.time",
+        bytes: "bytes.total",
         points: [pointAt(0, 0), pointAt(0, 1)],
         groups: [
           { levels: [null, 0], points: [pointAt(0, 0)], equals: [] },
