@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { withProtocol } from "../../src/library/protocol.ts";
+import { withProtocol } from "../../src/library/simulate.ts";
 import { parseBaseline } from "../../src/report/check/baseline.ts";
 import { migratedReport } from "../../src/report/migrations/old-reports.ts";
 import { faultLines, sentenceOf } from "../../src/report/run/faults/fault-lines.ts";
