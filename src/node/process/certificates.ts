@@ -11,20 +11,18 @@ import type { Credentials, TlsIdentity } from "../grpc/credentials.ts";
  * content in it.
  */
 export function readNodeCredentials(folder: string, cwd: string): Credentials {
-  const files = new CertificateFolder(folder, cwd);
   return {
-    server: files.identity(files.first(["ca-client", "ca"]), "node"),
-    client: files.identity("ca", files.first(["client.node", "node"])),
+    server: readIdentity(folder, cwd, { ca: ["ca-client", "ca"], own: ["node"] }),
+    client: readIdentity(folder, cwd, { ca: ["ca"], own: ["client.node", "node"] }),
     users: ["node", "root"],
   };
 }
 
 /** Reads a client's identity: the certificate of `user`, or by default that of root or else of node. */
 export function readClientIdentity(folder: string, user: string | null, cwd: string): TlsIdentity {
-  const files = new CertificateFolder(folder, cwd);
   const [ofNode, own] = [["client.node", "node"], `client.${user ?? "root"}`];
   const names = user === null ? [own, ...ofNode, own] : user === "node" ? ofNode : [own];
-  return files.identity("ca", files.first(names));
+  return readIdentity(folder, cwd, { ca: ["ca"], own: names });
 }
 
 /** Returns why TLS cannot use these texts; null if it can. */
@@ -58,35 +56,23 @@ export function credentialsWatch(folder: string, use: (credentials: Credentials)
   };
 }
 
-class CertificateFolder {
-  readonly #folder: string;
-  readonly #cwd: string;
-
-  constructor(folder: string, cwd: string) {
-    this.#folder = folder;
-    this.#cwd = cwd;
-  }
-
-  /** The first of these certificates that is there; the last if none is. */
-  first(names: readonly string[]): string {
-    return names.find((name) => existsSync(resolve(this.#cwd, this.#folder, `${name}.crt`))) ?? String(names.at(-1));
-  }
-
-  identity(ca: string, own: string): TlsIdentity {
-    const identity = { ca: this.#read(`${ca}.crt`), cert: this.#read(`${own}.crt`), key: this.#read(`${own}.key`) };
-    const problem = identityProblem(identity);
-    if (problem !== null) throw new UserError(`${this.#folder}: ${problem}`);
-    return identity;
-  }
-
-  #read(name: string): string {
+/** Of each list of certificates, reads the first that is there; the last if none is. */
+function readIdentity(folder: string, cwd: string, choices: Record<"ca" | "own", readonly string[]>): TlsIdentity {
+  const first = (names: readonly string[]): string =>
+    names.find((name) => existsSync(resolve(cwd, folder, `${name}.crt`))) ?? String(names.at(-1));
+  const read = (name: string): string => {
     try {
-      return readTextFile(resolve(this.#cwd, this.#folder, name), maxCertificate);
+      return readTextFile(resolve(cwd, folder, name), maxCertificate);
     } catch (error) {
-      const message = `${join(this.#folder, name)}: ${(error as Error).message}`;
+      const message = `${join(folder, name)}: ${(error as Error).message}`;
       throw error instanceof SystemError ? new SystemError(message) : new UserError(message);
     }
-  }
+  };
+  const [ca, own] = [first(choices.ca), first(choices.own)];
+  const identity = { ca: read(`${ca}.crt`), cert: read(`${own}.crt`), key: read(`${own}.key`) };
+  const problem = identityProblem(identity);
+  if (problem !== null) throw new UserError(`${folder}: ${problem}`);
+  return identity;
 }
 
 /** Bytes. */
