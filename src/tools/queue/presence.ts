@@ -1,5 +1,5 @@
 import type { Redis } from "ioredis";
-import { orNull } from "../../kernel/or-null.ts";
+import { jsonOrNull } from "../../kernel/json.ts";
 import type { QueueConnection } from "./connect.ts";
 import { type Participant, participant } from "./messages.ts";
 import { keepQueue, prefix } from "./run-queue.ts";
@@ -52,10 +52,7 @@ async function heartbeat(redis: Redis, role: Role, who: Participant): Promise<vo
 async function listActive(redis: Redis, role: Role): Promise<Participant[]> {
   const now = await serverTime(redis);
   const found = await redis.zrangebyscore(keyOf(role), now - timeoutSeconds, "+inf", "LIMIT", 0, maxShown);
-  return found.flatMap((text) => {
-    const read = participant.safeParse(orNull(() => JSON.parse(text)));
-    return read.success ? [read.data] : [];
-  });
+  return found.flatMap((text) => participant.safeParse(jsonOrNull(text)).data ?? []);
 }
 
 const maxShown = 10_000;

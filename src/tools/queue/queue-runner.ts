@@ -51,9 +51,9 @@ export async function queueRunner(
     const isStale = run.askedAt === null && (found?.timestamp ?? 0) < (run.job.notBefore ?? 0);
     if (state.kind === "done" && !isStale) {
       keepRun(redis, id).catch(connection.refusals.note);
-      return run.end(() => run.resolve(state.summary));
+      return run.resolve(state.summary);
     }
-    if (state.kind === "failed" && run.askedAt !== null) return run.end(() => run.reject(state.error));
+    if (state.kind === "failed" && run.askedAt !== null) return run.reject(state.error);
     if (state.kind === "under way" && run.askedAt !== null && performance.now() - run.askedAt < renewal) {
       if (state.progress !== null) run.onProgress(state.progress.time, state.progress.membership);
       return;
@@ -76,7 +76,7 @@ export async function queueRunner(
     } catch (error) {
       // A lost connection, or a conflict with another sweep: the next check will tell.
       if (++run.failures < maxFailures) return;
-      run.end(() => run.reject(isRefusal(error) ? new UserError(formatRefusal(error, address)) : (error as Error)));
+      run.reject(isRefusal(error) ? new UserError(formatRefusal(error, address)) : (error as Error));
     }
   };
 
@@ -96,26 +96,17 @@ export async function queueRunner(
 
   return {
     width: 1000,
-    run: (job, onProgress) =>
-      new Promise<RunSummary>((resolve, reject) => {
-        const run: WaitingRun = {
-          job,
-          askedAt: null,
-          failures: 0,
-          onProgress,
-          resolve,
-          reject,
-          end: (settle) => {
-            if (waiting.delete(run)) settle();
-          },
-        };
-        waiting.add(run);
-        if (closed) run.end(() => reject(closedError()));
-        else if (!checking) void checkAll();
-      }),
+    async run(job, onProgress) {
+      if (closed) throw closedError();
+      const { promise, resolve, reject } = Promise.withResolvers<RunSummary>();
+      const run: WaitingRun = { job, askedAt: null, failures: 0, onProgress, resolve, reject };
+      waiting.add(run);
+      if (!checking) void checkAll();
+      return promise.finally(() => waiting.delete(run));
+    },
     async close() {
       closed = true;
-      for (const run of waiting) run.end(() => run.reject(closedError()));
+      for (const run of waiting) run.reject(closedError());
       await withdraw();
       connection.close();
     },
@@ -139,8 +130,6 @@ interface WaitingRun {
   readonly onProgress: OnProgress;
   readonly resolve: (summary: RunSummary) => void;
   readonly reject: (error: Error) => void;
-  /** Settles it, once. */
-  readonly end: (settle: () => void) => void;
 }
 
 function closedError(): Error {

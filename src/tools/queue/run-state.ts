@@ -25,10 +25,8 @@ export type RunState =
 
 /** What a job says of its run. */
 export function runStateOf(job: JobState, signer: Signer): RunState {
-  if (job.finishedOn === undefined) {
-    const progress = runProgress.safeParse(job.progress);
-    return { kind: "under way", progress: progress.success ? progress.data : null };
-  }
+  if (job.finishedOn === undefined)
+    return { kind: "under way", progress: runProgress.safeParse(job.progress).data ?? null };
   if (job.failedReason !== undefined) return { kind: "failed", error: lostWorkers(job) };
   const value = signer.open("result", job.id ?? "", job.returnvalue);
   if (value === null) {
