@@ -79,28 +79,24 @@ function failed(error: unknown, argv: readonly string[], io: Io): number {
 
 /** Gives a command that runs scenarios the option `--allow-code`, without which it refuses those that have a module. */
 function withAllowCode(command: Command): Command {
-  return {
-    ...command,
-    options: {
-      ...command.options,
-      "allow-code": { type: "boolean", describe: "Run the module that a scenario names, with your full permissions" },
-    },
-    prepare(given) {
-      const action = command.prepare(given);
-      return (io) => action({ ...io, code: given.flag("allow-code") ? "allowed" : "refused" });
-    },
-  };
+  const describe = "Run the module that a scenario names, with your full permissions";
+  return withFlag(command, "allow-code", describe, (io, isSet) => ({ ...io, code: isSet ? "allowed" : "refused" }));
 }
 
 /** Gives a command that reuses finished runs the option `--no-cache`. */
 function withCache(command: Command): Command {
   const describe = "Simulate every run afresh, instead of reusing finished ones";
+  return withFlag(command, "no-cache", describe, (io, isSet) => (isSet ? { ...io, noCache: true } : io));
+}
+
+/** Adds a flag that reaches the command through its `Io`. */
+function withFlag(command: Command, name: string, describe: string, apply: (io: Io, isSet: boolean) => Io): Command {
   return {
     ...command,
-    options: { ...command.options, "no-cache": { type: "boolean", describe } },
+    options: { ...command.options, [name]: { type: "boolean", describe } },
     prepare(given) {
       const action = command.prepare(given);
-      return given.flag("no-cache") ? (io) => action({ ...io, noCache: true }) : action;
+      return (io) => action(apply(io, given.flag(name)));
     },
   };
 }

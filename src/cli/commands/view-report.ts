@@ -23,7 +23,10 @@ import { allRunPictures, type ChartFormat, drawCharts } from "./draw-charts.ts";
 import { openFile } from "./open-file.ts";
 import { readRecording } from "./read-recording.ts";
 
-export interface ViewRequest extends SettingsRequest {
+export interface ViewRequest {
+  /** Its `charts` replace the stored ones. */
+  readonly settingsFile: string | null;
+  readonly overrides: readonly string[];
   /** Empty: write only the page. */
   readonly charts: ChartFormat;
   /** A report's folder or its report.json, as the user named it. */
@@ -84,7 +87,7 @@ function storedRun(path: string, shown: string, settings: ChartSettings, command
 /** A comparison or a sweep does not store its runs, so only the figures of its page are replaced. Null for a run. */
 function storedStudy(path: string, shown: string, stored: StoredFigures | null): StoredResult | null {
   const beside = (name: string) => join(dirname(path), name);
-  const kind = otherReports.find(([name]) => existsSync(beside(name)) && !existsSync(path))?.[1];
+  const kind = ["comparison", "sweep"].find((name) => existsSync(beside(`${name}.json`)) && !existsSync(path));
   if (kind === undefined) return null;
   if (stored === null)
     throw new UserError(`${shown}: a ${kind} without stored figures; its command in summary.md writes them`);
@@ -98,11 +101,6 @@ function optionalText(path: string): string {
   return orNull(() => readTextFile(path, sizeLimit.report)) ?? "";
 }
 
-const otherReports = [
-  ["comparison.json", "comparison"],
-  ["sweep.json", "sweep"],
-] as const;
-
 /** The command that repeats the run, which is in summary.md but not in report.json. */
 function summaryParts(folder: string) {
   const summary = optionalText(join(folder, "summary.md"));
@@ -113,14 +111,8 @@ function summaryParts(folder: string) {
   return { pictures, command: /## Reproduce\n\n```sh\n(.*)\n```/.exec(summary)?.[1] ?? null };
 }
 
-interface SettingsRequest {
-  /** Its `charts` replace the stored ones. */
-  readonly settingsFile: string | null;
-  readonly overrides: readonly string[];
-}
-
 /** Reads nothing of a scenario but `charts`, so it loads no code. Throws `UserError`. */
-function viewSettings(stored: ChartSettings, request: SettingsRequest, io: Io): ChartSettings {
+function viewSettings(stored: ChartSettings, request: ViewRequest, io: Io): ChartSettings {
   const settings = readSettings(stored, request, io);
   const others = request.overrides.filter((override) => !override.startsWith("charts.figures="));
   const isNames = typeof settings.figures === "string" || Array.isArray(settings.figures);
@@ -131,7 +123,7 @@ function viewSettings(stored: ChartSettings, request: SettingsRequest, io: Io): 
   return { ...settings, figures: Object.fromEntries(figures) };
 }
 
-function readSettings(stored: ChartSettings, { settingsFile, overrides }: SettingsRequest, io: Io): ChartSettings {
+function readSettings(stored: ChartSettings, { settingsFile, overrides }: ViewRequest, io: Io): ChartSettings {
   if (settingsFile === null && overrides.length === 0) return stored;
   const other = overrides.find((override) => !/^charts[.=]/.test(override));
   if (other !== undefined) throw new UserError(`--set ${other}: view simulates nothing, so it can set only "charts"`);

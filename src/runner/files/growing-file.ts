@@ -1,5 +1,6 @@
 import { closeSync, mkdirSync, openSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
+import { orNull } from "../../kernel/or-null.ts";
 import { ownTemporaries, temporaryName } from "./temporary-names.ts";
 import { writingTo } from "./writing-to.ts";
 
@@ -45,11 +46,8 @@ export class GrowingFile {
 
   /** Leaves nothing behind. */
   abandon(): void {
-    try {
-      this.#close();
-    } catch {
-      // What it holds is not needed.
-    }
+    // What it holds is not needed.
+    orNull(() => this.#close());
     rmSync(this.#temporary, { force: true });
   }
 

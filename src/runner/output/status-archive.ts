@@ -3,7 +3,6 @@ import { Zip, type ZipInputFile } from "fflate";
 import type { InspectedNode } from "../../cockroach/cluster.ts";
 import { RealValues } from "../../cockroach/status/real-values.ts";
 import { infoStatus, type RecordsJson } from "../../gossip/info-status.ts";
-import { sumBy } from "../../kernel/sum.ts";
 import { type Duration, second, type Time } from "../../kernel/time.ts";
 import type { Inspection } from "../../simulation/inspection.ts";
 import type { SimulationJob } from "../threads/simulator.ts";
@@ -60,13 +59,7 @@ export class StatusArchive implements Inspection<InspectedNode> {
   /** The archive; to be called once, after the run. */
   finish(): Uint8Array {
     this.#zip.end();
-    const archive = new Uint8Array(sumBy(this.#chunks, (chunk) => chunk.length));
-    let at = 0;
-    for (const chunk of this.#chunks) {
-      archive.set(chunk, at);
-      at += chunk.length;
-    }
-    return archive;
+    return Buffer.concat(this.#chunks);
   }
 }
 

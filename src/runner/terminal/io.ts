@@ -1,16 +1,8 @@
-import type { Piped } from "../files/piped.ts";
+import type { Source } from "../files/piped.ts";
 import type { Simulator, Threads } from "../threads/simulator.ts";
 
 /** The environment of a command, except for files. */
-export interface Io {
-  /** The working directory: paths are relative to it. */
-  readonly cwd: string;
-  /** What was read from standard input and pipes for this command. */
-  readonly piped?: Piped;
-  /** Called before a scenario, or a file that it names, is read. */
-  readonly onRead?: (path: string) => void;
-  /** Whether the modules of scenarios may run: only with `--allow-code`. */
-  readonly code?: "allowed" | "refused";
+export interface Io extends Source {
   /** Set by `--no-cache`: no finished run is reused, whether from the cache, a journal or a queue. */
   readonly noCache?: boolean;
   /** Environment variables. */

@@ -6,6 +6,7 @@ import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
 import { Script } from "node:vm";
 import zlib from "node:zlib";
+import { orNull } from "../../kernel/or-null.ts";
 import { writeWholeFile } from "../../node/files/write-file.ts";
 
 /** Under this name, the main thread passes its cache's folder to the others. */
@@ -22,6 +23,7 @@ interface CompiledFile {
 /**
  * An entry is a checksum of the source and of the entry's remainder, a line that lists its uses, and the bytecode. V8
  * itself checks only the source's length, and crashes on damaged bytecode. An entry that does not match is ignored.
+ * The cache only saves time: it may be missing, and its disk read-only or full.
  */
 export class CodeCache {
   readonly #folder: string | undefined;
@@ -66,7 +68,7 @@ export class CodeCache {
     for (const [path, file] of this.#files) {
       if (file.uses.includes(use)) continue;
       file.uses.push(use);
-      attempt(() => isOwn(path) && writeEntry(join(folder, basename(path)), file));
+      orNull(() => isOwn(path) && writeEntry(join(folder, basename(path)), file));
     }
   }
 }
@@ -79,21 +81,21 @@ function isOwn(path: string): boolean {
 function compile(path: string, entryPath: string): CompiledFile {
   const source = readFileSync(path);
   const sourceChecksum = zlib.crc32(source);
-  const entry = attempt(() => readEntry(entryPath, sourceChecksum));
+  const entry = orNull(() => readEntry(entryPath, sourceChecksum));
   const script = new Script(`(function (exports, require, module, __filename, __dirname) {${source}\n})`, {
     filename: path,
     cachedData: entry?.bytecode,
   });
-  const uses = entry === undefined || script.cachedDataRejected ? [] : entry.uses;
+  const uses = entry === null || script.cachedDataRejected ? [] : entry.uses;
   return { script, sourceChecksum, module: { exports: {} }, uses };
 }
 
 const checksumLength = 4;
 
-function readEntry(path: string, sourceChecksum: number): { uses: string[]; bytecode: Buffer } | undefined {
+function readEntry(path: string, sourceChecksum: number): { uses: string[]; bytecode: Buffer } | null {
   const entry = readFileSync(path);
   const body = entry.subarray(checksumLength);
-  if (entry.readUInt32LE() !== zlib.crc32(body, sourceChecksum)) return undefined;
+  if (entry.readUInt32LE() !== zlib.crc32(body, sourceChecksum)) return null;
   const lineEnd = body.indexOf("\n");
   return { uses: JSON.parse(body.toString("utf8", 0, lineEnd)), bytecode: body.subarray(lineEnd + 1) };
 }
@@ -107,13 +109,4 @@ function writeEntry(path: string, { script, sourceChecksum, uses }: CompiledFile
   const entry = Buffer.concat([Buffer.alloc(checksumLength), line, script.createCachedData()]);
   entry.writeUInt32LE(zlib.crc32(entry.subarray(checksumLength), sourceChecksum));
   writeWholeFile(path, entry, 0o644);
-}
-
-/** The cache only saves time: it may be missing, and its disk read-only or full. */
-function attempt<Result>(action: () => Result): Result | undefined {
-  try {
-    return action();
-  } catch {
-    return undefined;
-  }
 }

@@ -96,7 +96,7 @@ export interface SimulationResult {
 }
 
 /** A run without its series and tables. */
-export interface RunSummary extends RunMetrics {
+export interface RunSummary extends RunMetrics, Pick<SimulationResult, "events" | "milliseconds"> {
   /** Absent where a journal did not record them, as is `expected`. */
   readonly curves?: ConvergenceCurves;
   /** The values of the scenario's expectations, by `expectationId`. */
@@ -107,10 +107,6 @@ export interface RunSummary extends RunMetrics {
   readonly fingerprint: string;
   /** Every metric, by name; null also for an infinite value. */
   readonly metrics: MetricValues;
-  /** Events executed. */
-  readonly events: number;
-  /** Wall time of the run. */
-  readonly milliseconds: number;
 }
 
 /** How long a run is expected to take. */

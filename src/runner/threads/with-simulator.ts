@@ -1,6 +1,7 @@
-import { refusingCode } from "../code/permission.ts";
+import { UserError } from "../../kernel/user-error.ts";
+import { hasModule } from "../code/permission.ts";
 import type { Io } from "../terminal/io.ts";
-import type { Simulator, Threads } from "./simulator.ts";
+import type { SimulationJob, Simulator, Threads } from "./simulator.ts";
 
 /** Provides a simulator for as long as `action` lasts. Its threads start with the first run. */
 export async function withSimulator<Result>(
@@ -8,29 +9,34 @@ export async function withSimulator<Result>(
   threads: Threads,
   action: (simulator: Simulator) => Promise<Result>,
 ): Promise<Result> {
-  const simulator = onDemand(() => io.createSimulator(threads));
+  const simulator = onDemand(io, threads);
   try {
-    return await action(io.code === "allowed" ? simulator : refusingCode(simulator));
+    return await action(simulator);
   } finally {
     await simulator.close();
   }
 }
 
-/** A command needs no thread to report a mistake, or runs that are in the cache. */
-function onDemand(create: () => Promise<Simulator>): Simulator {
+/**
+ * A command needs no thread to report a mistake, or runs that are in the cache. Without permission, no scenario with a
+ * module runs, wherever that has come from: a file, a point of a sweep, or a queue.
+ */
+function onDemand(io: Io, threads: Threads): Simulator {
   let created: Promise<Simulator> | undefined;
   let isClosed = false;
-  const simulator = () => {
+  const simulatorFor = ({ scenario }: Pick<SimulationJob, "scenario">): Promise<Simulator> => {
+    if (io.code !== "allowed" && hasModule(scenario))
+      throw new UserError("the scenario has a module, and code runs only with --allow-code (a worker needs its own)");
     if (isClosed && created === undefined) throw new Error("the simulator is closed");
-    created ??= create();
+    created ??= io.createSimulator(threads);
     return created;
   };
   return {
-    simulate: async (...args) => (await simulator()).simulate(...args),
-    summarize: async (...args) => (await simulator()).summarize(...args),
-    estimate: async (...args) => (await simulator()).estimate(...args),
-    replay: async (...args) => (await simulator()).replay(...args),
-    ask: async (job, onProgress) => (await simulator()).ask(job, onProgress),
+    simulate: async (job, onProgress) => (await simulatorFor(job)).simulate(job, onProgress),
+    summarize: async (job, onProgress, limit) => (await simulatorFor(job)).summarize(job, onProgress, limit),
+    estimate: async (job, timeoutMs) => (await simulatorFor(job)).estimate(job, timeoutMs),
+    replay: async (job) => (await simulatorFor(job)).replay(job),
+    ask: async (job, onProgress) => (await simulatorFor(job)).ask(job, onProgress),
     async close() {
       isClosed = true;
       // A failure to start has already rejected the runs.

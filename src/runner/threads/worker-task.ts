@@ -16,7 +16,7 @@ export type WorkerTask =
 /** Performs the task in this thread. */
 export async function performTask(task: WorkerTask, onProgress: OnProgress): Promise<unknown> {
   if (task.kind === "simulate" && task.job.isReal)
-    return (await import("../../tools/real/run-seed.ts")).runSeedForReal(task.job, onProgress);
+    return (await import("../../tools/real/run-real.ts")).runSeedForReal(task.job, onProgress);
   return finishNow((await prepareTask(task, onProgress))());
 }
 

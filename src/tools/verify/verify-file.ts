@@ -4,13 +4,13 @@ import { Remarks } from "../../cli/remarks.ts";
 import { assertDefined } from "../../kernel/assert.ts";
 import { formatCount } from "../../kernel/units.ts";
 import { UserError } from "../../kernel/user-error.ts";
-import type { EventWindow } from "../../measure/events/event-window.ts";
+import type { EventWindow, ReplayedWindow } from "../../measure/events/event-window.ts";
 import { differenceNear, type Replay } from "../../report/compare/first-difference.ts";
 import { countOf } from "../../report/format.ts";
 import { packageFolder } from "../../report/package-folder.ts";
 import { settingsOf } from "../../report/run/record.ts";
 import { visibleText } from "../../report/safe-text.ts";
-import { loadScenarios } from "../../runner/files/load-scenarios.ts";
+import { loadOneScenario } from "../../runner/files/load-scenarios.ts";
 import { checkReportFile, writeReportFile } from "../../runner/files/report-file.ts";
 import { warnIfTooLarge } from "../../runner/memory/memory-shortfall.ts";
 import {
@@ -63,10 +63,7 @@ interface Variant {
  */
 export async function verifyFile(request: VerifyRequest, simulator: Simulator, io: Io): Promise<number> {
   const { file, overrides, record, against, events } = request;
-  const { loaded, problems } = loadScenarios([file], overrides, io);
-  const [first] = loaded;
-  if (first === undefined) throw new UserError(...problems);
-  const { scenario } = first;
+  const { scenario } = loadOneScenario(file, overrides, io);
   const seed = request.seed ?? scenario.seeds[0] ?? 1;
   new Remarks([scenario]).show(request, io);
   if (!request.quiet) warnIfTooLarge(scenario, io);
@@ -198,13 +195,7 @@ function under(node: string, args: readonly string[], io: Io): Variant {
 }
 
 /** What `--events --json` prints. */
-interface PrintedEvents {
-  readonly digests: readonly number[];
-  readonly lines: readonly string[];
-  /** Nanoseconds. */
-  readonly times: readonly number[];
-  readonly known: string | null;
-}
+type PrintedEvents = Omit<ReplayedWindow, "digests"> & { readonly digests: readonly number[] };
 
 function readOther(against: string, { scenario, seed }: { scenario: Scenario; seed: number }, io: Io): RecordedEvents {
   const other = readEvents(resolve(io.cwd, against), against);

@@ -49,12 +49,12 @@ export async function watchScenarios(
     const open = request.open && previous.size === 0;
     const running = runOnce({ ...request, open, postscript }, { ...io, onRead, interrupted })
       .catch((error: unknown) => interrupted.aborted || reportFailure(error, { what: null, command }, io))
-      .then(() => interrupted.aborted || say(`watching ${formatFiles([...versions.keys()])}; Ctrl-C stops`));
+      .then(() => interrupted.aborted || say(`watching ${shortList([...versions.keys()], 3)}; Ctrl-C stops`));
     const saved = await nextSave(versions, io).finally(() => {
       cancel.abort();
       return running;
     });
-    say(`\n${formatFiles(saved)} changed`);
+    say(`\n${shortList(saved, 3)} changed`);
   }
 }
 
@@ -70,10 +70,6 @@ async function nextSave(versions: ReadonlyMap<string, string>, io: Io): Promise<
 function versionOf(file: string, { cwd }: Io): string {
   const stats = orNull(() => statSync(resolve(cwd, file)));
   return stats === null ? "missing" : `${stats.ino} ${stats.size} ${stats.mtimeMs}`;
-}
-
-function formatFiles(files: readonly string[]): string {
-  return shortList(files, 3);
 }
 
 interface WatchedRun {
