@@ -10,7 +10,7 @@ import { readLayers } from "../../scenario/layers.ts";
 import type { ExploreRequest } from "./request.ts";
 import { Explorer, type TryAll } from "./search/explorer.ts";
 import { type ExploredRun, isAsWritten, worstOf } from "./search/found.ts";
-import { type Goal, goalOf } from "./search/goal.ts";
+import { goalOf } from "./search/goal.ts";
 import { type Counterexample, shrinkBug } from "./search/shrink-bug.ts";
 import { Space } from "./search/space.ts";
 import { formatNeeded } from "./search/text.ts";
@@ -35,7 +35,7 @@ export async function exploreFile(
   new Remarks([scenario]).show(request, io);
   if (!request.quiet) warnIfTooLarge(scenario, io);
   const hasCode = hasModule(scenario);
-  return withTrials({ ...request, folder, hasCode, total: request.runs }, simulator, io, async (runTrials) => {
+  return withTrials({ ...request, folder, hasCode }, simulator, io, async (runTrials) => {
     const seeksFailure = goalOf(space).kind === "violation";
     const tryAll: TryAll = (jobs) => runTrials(jobs.map((job) => ({ ...job, seeksFailure })));
     const explorer = new Explorer(space, tryAll, request.seed);
@@ -44,7 +44,7 @@ export async function exploreFile(
     const { goal, runs, crashed, faults } = explorer;
     const asWritten = worstOf(runs.filter(isAsWritten));
     const found = worstOf(runs.filter(({ failures }) => goal.kind === "metric" || failures.length > 0));
-    const worst = isWorse(goal, asWritten, found) ? found : null;
+    const worst = goal.kind === "violation" || isWorse(found, asWritten) ? found : null;
     const shrink = async (worst: ExploredRun, maxRuns: number): Promise<Smallest> => {
       const variant = explorer.variantOf(worst);
       if (goal.kind === "violation" && (hasCode || space.plan !== null))
@@ -69,9 +69,8 @@ function described({ shrunk, scenario, failure }: Counterexample, seed: number, 
 }
 
 /** An increase of less than this is not reported as a finding. */
-function isWorse(goal: Goal, asWritten: ExploredRun | null, found: ExploredRun | null): boolean {
+function isWorse(found: ExploredRun | null, asWritten: ExploredRun | null): boolean {
   if (found === null) return false;
-  if (goal.kind === "violation") return found.failures.length > 0;
   const usual = asWritten?.badness ?? Number.NEGATIVE_INFINITY;
   return found.badness > usual + Math.abs(usual) / 20 || (found.badness > usual && !Number.isFinite(usual));
 }

@@ -15,6 +15,7 @@ import type { Simulator } from "../../runner/threads/simulator.ts";
 import { closingOnAbort } from "../../runner/threads/with-simulator.ts";
 import { runSettings, shownInResults } from "../../scenario/run-settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import type { ExploreRequest } from "./request.ts";
 import type { Trial, TrialQuestion } from "./trial.ts";
 
 interface TrialJob extends Omit<TrialQuestion, "about"> {
@@ -32,14 +33,9 @@ function keyOf({ scenario, seed, seeksFailure = false }: TrialJob): string {
   return createHash("sha256").update(text).digest("hex").slice(0, 32);
 }
 
-interface TrialsOptions {
+interface TrialsOptions extends Pick<ExploreRequest, "runs" | "jobs" | "quiet"> {
   /** The report's folder, as the user would write it; the journal is beside it. */
   readonly folder: string;
-  /** How many runs there will be, for the progress shown. */
-  readonly total: number;
-  /** Runs at a time. */
-  readonly jobs: number;
-  readonly quiet: boolean;
   /** Whether the runs have code of the user's. */
   readonly hasCode: boolean;
 }
@@ -49,7 +45,7 @@ interface TrialsOptions {
  * was ended.
  */
 export async function withTrials<Result>(
-  { folder, total, jobs, quiet, hasCode }: TrialsOptions,
+  { folder, runs: total, jobs, quiet, hasCode }: TrialsOptions,
   simulator: Simulator,
   io: Io,
   action: (runTrials: RunTrials) => Promise<Result>,

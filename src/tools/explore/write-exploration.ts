@@ -48,15 +48,18 @@ export async function writeExploration(
   const files = new Map<string, string | Uint8Array | Iterable<string | Uint8Array>>();
   const json = writeJson({ format: "gossipsim-exploration/1", ...result });
   files.set("exploration.json", json);
-  const handover = smallest && handoverOf(smallest, save ?? `${folder}/worst.yaml`, io);
-  if (smallest !== null && handover !== null) {
-    const textIn = (place: string) => scenarioTextIn(place, handover.tree, smallest.comment, io.cwd);
+  let handover: Handover | null = null;
+  if (smallest !== null) {
+    const { shrunk, comment, failure, job } = smallest;
+    const file = save ?? `${folder}/worst.yaml`;
+    const replay = runCommand(file, job.seed, [], ...codeOption(io));
+    handover = { file, tree: shrunk.tree, failure, replay };
+    const textIn = (place: string) => scenarioTextIn(place, shrunk.tree, comment, io.cwd);
     files.set("worst.yaml", textIn(folder));
     if (save !== null) writeReportFile(resolve(io.cwd, save), save, textIn(dirname(save)));
-    const about = { failure: smallest.failure, command: handover.replay };
     // The simulator's own errors have a stack, and would only be thrown again.
-    const hasPage = found.goal.kind === "violation" && !/\n +at /.test(smallest.failure);
-    const page = hasPage ? await failurePage(simulator, smallest.job, about) : null;
+    const hasPage = found.goal.kind === "violation" && !/\n +at /.test(failure);
+    const page = hasPage ? await failurePage(simulator, job, { failure, command: replay }) : null;
     if (page !== null) files.set("report.html", page);
   }
   const warn = (warning: string): void => {
@@ -68,9 +71,4 @@ export async function writeExploration(
   else if (!quiet) {
     io.out(visibleText(explorationText(result, files.has("report.html") ? `${folder}/report.html` : folder, handover)));
   }
-}
-
-function handoverOf({ shrunk: { tree }, failure, job: { seed } }: Smallest, file: string, io: Io): Handover {
-  const replay = runCommand(file, seed, [], ...codeOption(io));
-  return { file, tree, failure, replay };
 }

@@ -37,58 +37,61 @@ export interface Shrunk {
  */
 export async function shrink(tree: WrittenMapping, options: ShrinkOptions): Promise<Shrunk> {
   const original = completeScenario(tree, options.read);
-  const trials = new Trials(original, options);
-  let smallest = tree;
-  const attempt = async (smaller: WrittenMapping): Promise<boolean> => {
-    const isShown = await trials.shows(smaller);
-    if (isShown) smallest = smaller;
-    return isShown;
-  };
-
-  for (let before: WrittenMapping | null = null; before !== smallest && !trials.areUsedUp;) {
-    before = smallest;
-    for (const path of nodeCounts(smallest)) await reduceNodes(path, () => smallest, attempt);
-    for (const limits of isCockroach(original.protocol) && totalNodes(smallest) > fewestWithLimits ? lowLimits : []) {
-      for (const path of nodeCounts(smallest)) await reduceNodes(path, () => withLimits(smallest, limits), attempt);
-    }
-    await removeParts([], () => smallest, attempt);
-  }
-  const times = durations(smallest).filter(([section]) => !options.keepsDuration || section !== "duration");
-  for (const path of times) await shorten(path, () => smallest, attempt);
-  for (let before: WrittenMapping | null = null; before !== smallest && !trials.areUsedUp;) {
-    before = smallest;
-    await removeParts([], () => smallest, attempt);
-  }
+  const trials = new Trials(tree, original, options);
+  await trials.repeat(async () => {
+    await reduceNodes(trials);
+    if (isCockroach(original.protocol) && totalNodes(trials.smallest) > fewestWithLimits)
+      for (const limits of lowLimits) await reduceNodes(trials, limits);
+    await removeParts(trials);
+  });
+  const times = durations(trials.smallest).filter(([section]) => !options.keepsDuration || section !== "duration");
+  for (const path of times) await shorten(trials, path);
+  await trials.repeat(() => removeParts(trials));
+  const { smallest } = trials;
   const needed: string[] = [];
   for (const path of removable(smallest, [], true)) {
     const smaller = without(smallest, path);
-    if (trials.isValid(smaller) && !(await trials.shows(smaller))) needed.push(path.join("."));
+    if (trials.complete(smaller) !== null && !(await trials.shows(smaller))) needed.push(path.join("."));
   }
   // A part that contains a needed one is needed too, and is not listed.
   const innermost = needed.filter((path) => !needed.some((other) => other.startsWith(`${path}.`)));
   return { tree: smallest, runs: trials.runs, needed: innermost, isMinimal: !trials.areUsedUp };
 }
 
-type Attempt = (smaller: WrittenMapping) => Promise<boolean>;
-
 /** Runs each scenario once. One that is invalid, or has another subject, reproduces nothing, and costs no run. */
 class Trials {
+  smallest: WrittenMapping;
   runs = 0;
   areUsedUp = false;
   readonly #options: ShrinkOptions;
   readonly #known = new Map<string, boolean>();
   readonly #original: Scenario;
 
-  constructor(original: Scenario, options: ShrinkOptions) {
+  constructor(tree: WrittenMapping, original: Scenario, options: ShrinkOptions) {
+    this.smallest = tree;
     this.#original = original;
     this.#options = options;
+  }
+
+  /** Repeats a pass until it changes nothing. */
+  async repeat(pass: () => Promise<void>): Promise<void> {
+    for (let before: unknown; before !== this.smallest && !this.areUsedUp;) {
+      before = this.smallest;
+      await pass();
+    }
+  }
+
+  async attempt(smaller: WrittenMapping): Promise<boolean> {
+    const isShown = await this.shows(smaller);
+    if (isShown) this.smallest = smaller;
+    return isShown;
   }
 
   async shows(tree: WrittenMapping): Promise<boolean> {
     const text = JSON.stringify(plainValue(tree));
     const known = this.#known.get(text);
     if (known !== undefined) return known;
-    const scenario = this.#complete(tree);
+    const scenario = this.complete(tree);
     if (scenario !== null && this.runs >= this.#options.maxRuns) {
       this.areUsedUp = true;
       return false;
@@ -99,11 +102,7 @@ class Trials {
     return shows;
   }
 
-  isValid(tree: WrittenMapping): boolean {
-    return this.#complete(tree) !== null;
-  }
-
-  #complete(tree: WrittenMapping): Scenario | null {
+  complete(tree: WrittenMapping): Scenario | null {
     try {
       const scenario = completeScenario(tree, this.#options.read);
       return hasSameSubject(this.#original, scenario) ? scenario : null;
@@ -115,20 +114,20 @@ class Trials {
 }
 
 /** The smallest number first: most defects need very few. */
-async function reduceNodes(path: FieldPath, current: () => WrittenMapping, attempt: Attempt): Promise<void> {
-  const count = countAt(current(), path) ?? 1;
-  const tried = [1, 2, 3, 4, 5, 7, 10, 15, 20, 30, 50, 100, Math.ceil(count / 2), count - 1].filter(
-    (fewer) => fewer < count,
-  );
-  for (const fewer of [...new Set(tried)].sort((a, b) => a - b)) {
-    if (await attempt(withNodes(current(), path, fewer))) return;
+async function reduceNodes(trials: Trials, limits: Readonly<Record<string, number>> = {}): Promise<void> {
+  for (const path of nodeCounts(trials.smallest)) {
+    const tree = withLimits(trials.smallest, limits);
+    const count = countAt(tree, path) ?? 1;
+    const tried = new Set([1, 2, 3, 4, 5, 7, 10, 15, 20, 30, 50, 100, Math.ceil(count / 2), count - 1]);
+    for (const fewer of [...tried].filter((one) => one < count).sort((a, b) => a - b))
+      if (await trials.attempt(withNodes(tree, path, fewer))) break;
   }
 }
 
 /** Removes what is under `path` part by part, the last first, so that the places of the others stay. */
-async function removeParts(path: FieldPath, current: () => WrittenMapping, attempt: Attempt): Promise<void> {
-  for (const part of removable(current(), path, false).reverse()) {
-    if (!(await attempt(without(current(), part)))) await removeParts(part, current, attempt);
+async function removeParts(trials: Trials, path: FieldPath = []): Promise<void> {
+  for (const part of removable(trials.smallest, path, false).reverse()) {
+    if (!(await trials.attempt(without(trials.smallest, part)))) await removeParts(trials, part);
   }
 }
 
@@ -174,9 +173,9 @@ function durations(tree: WrittenMapping, path: FieldPath = []): FieldPath[] {
 }
 
 /** Halves the duration of the run while the problem persists, and rounds all other times to one digit. */
-async function shorten(path: FieldPath, current: () => WrittenMapping, attempt: Attempt): Promise<void> {
-  const timeNow = () => timeAt(current(), path) ?? 0;
-  const set = (time: number) => attempt(withValue(current(), path, exactDuration(time)));
+async function shorten(trials: Trials, path: FieldPath): Promise<void> {
+  const timeNow = () => timeAt(trials.smallest, path) ?? 0;
+  const set = (time: number) => trials.attempt(withValue(trials.smallest, path, exactDuration(time)));
   const half = () => roundTime(timeNow() / 2);
   // Half of a nanosecond is rounded up again.
   while (path[0] === "duration" && half() < timeNow() && (await set(half()))) {}
