@@ -30,9 +30,8 @@ import type { TuningMeans } from "./plan/candidate-runs.ts";
 import { tuningJournal } from "./plan/journal.ts";
 import type { TuningPlan } from "./plan/plan.ts";
 import { tuneScenario } from "./plan/tune.ts";
-import { tuningPage } from "./report/page.ts";
 import type { TuningResult } from "./report/result.ts";
-import { tuningTerminal } from "./report/terminal.ts";
+import { tuningPage, tuningTerminal } from "./report/summary.ts";
 import { formatAim } from "./report/words.ts";
 import type { SearchStage } from "./search/problem.ts";
 
@@ -58,33 +57,26 @@ export async function runTuning(plan: TuningPlan, options: TuningOptions, io: Io
   const { dryRun, quiet } = options;
   const folder = `${options.out}/${scenario.name}-tune`;
   checkReportFolder(resolve(io.cwd, folder), folder);
-  const skipsTooLarge = !options.yes && options.executor.kind === "threads";
-  if (skipsTooLarge) refuseIfTooLarge([scenario]);
+  if (refusesTooLarge(options)) refuseIfTooLarge([scenario]);
   new Remarks([scenario]).show(options, io);
   const work = { study: presentStudy(scenario), seed: assertDefined(seeds.search[0]), runs: budget, quiet };
   return withExecutor(options.executor, work, io, async (executor) => {
     if (dryRun || !quiet) (dryRun ? io.out : io.err)(await announceTuning(plan, executor, io.textWidth()));
     if (dryRun) return exitCode.ok;
-    const { result, code } = await search(plan, { executor, journal: `${folder}.journal`, quiet, skipsTooLarge }, io);
+    const { result, code } = await search(plan, executor, `${folder}.journal`, options, io);
     await writeTuning(result, scenario, folder, options, io);
     const isMet = result.outcome === "tuned" || result.outcome === "unchanged";
     return Math.max(code, isMet ? exitCode.ok : exitCode.violated);
   });
 }
 
-interface SearchOptions {
-  readonly executor: Executor;
-  readonly journal: string;
-  readonly skipsTooLarge: boolean;
-  readonly quiet: boolean;
+function refusesTooLarge({ yes, executor }: TuningOptions): boolean {
+  return !yes && executor.kind === "threads";
 }
 
 /** `code` is what the failures of runs ask for. */
-async function search(
-  plan: TuningPlan,
-  { executor: { runner }, journal, quiet, skipsTooLarge }: SearchOptions,
-  io: Io,
-) {
+async function search(plan: TuningPlan, { runner }: Executor, journal: string, options: TuningOptions, io: Io) {
+  const { quiet } = options;
   const progress = tuningProgress(plan.budget, quiet, io);
   let code: number = exitCode.ok;
   // Settings on which a user's module throws are a result of the search. A defect of ours is not.
@@ -96,7 +88,7 @@ async function search(
   };
   try {
     const { tick, onRun } = progress;
-    const means = { interrupted: io.interrupted, tick, onRun, onFailure, skipsTooLarge };
+    const means = { interrupted: io.interrupted, tick, onRun, onFailure, skipsTooLarge: refusesTooLarge(options) };
     const hasCode = hasModule(plan.scenario) || plan.space.axes.some(({ values }) => values.some(isCodeFile));
     const result = await withSearchJournal(journal, { format: tuningJournal, hasCode }, io, (opened, start) =>
       tuneScenario(plan, { ...means, runner: start.applyTo(runner), journal: opened }),

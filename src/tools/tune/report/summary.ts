@@ -1,5 +1,10 @@
 import { formatCount } from "../../../kernel/units.ts";
+import { box, list, preformatted, section, title } from "../../../report/blocks/blocks.ts";
+import { scorecardBlocks } from "../../../report/blocks/scorecard.ts";
+import { prose } from "../../../report/blocks/text.ts";
 import { countOf } from "../../../report/format.ts";
+import { figuresBlock, type PageFigures } from "../../../report/html/figures-block.ts";
+import type { Page } from "../../../report/html/page.ts";
 import { scorecardLines } from "../../../report/scorecard/layout.ts";
 import { formatExpected } from "../../../report/scorecard/sentences.ts";
 import { wrap } from "../../../report/text-layout.ts";
@@ -13,12 +18,27 @@ export function tuningTerminal(result: TuningResult, width: number): string {
   return `${[...wrap(`${result.name}: ${tuningSubject(result)}`, width), "", ...table, ...settingLines(result)].join("\n")}\n`;
 }
 
-export function tuningSubject(result: TuningResult): string {
+/** The present settings beside the tuned ones, and the charts of the search. */
+export function tuningPage(result: TuningResult, figures: PageFigures): Page {
+  const body = [
+    box(
+      "intro",
+      title(result.name, tuningSubject(result)),
+      result.scorecard ? scorecardBlocks(result.scorecard) : null,
+      preformatted(settingLines(result)),
+    ),
+    figuresBlock(figures),
+    section("Requirements", list(evidenceLines(result).map(prose))),
+  ];
+  return { title: result.name, kind: "compare", body };
+}
+
+function tuningSubject(result: TuningResult): string {
   return `${formatAim(result.objectives)}; ${result.subject}; ${formatSearch(result)}`;
 }
 
 /** How the chosen settings meet each requirement, and why other finalists were rejected. */
-export function evidenceLines({ recommended, nearest, present: usual, rejected }: TuningResult): string[] {
+function evidenceLines({ recommended, nearest, present: usual, rejected }: TuningResult): string[] {
   const { requirements } = recommended.length > 1 ? { requirements: [] } : (recommended[0] ?? nearest ?? usual);
   return [
     ...requirements.map((one) => `${one.met ? "✓" : "✗"} ${formatExpected(one)}`),
@@ -27,7 +47,7 @@ export function evidenceLines({ recommended, nearest, present: usual, rejected }
 }
 
 /** The settings to copy, which are never wrapped. */
-export function settingLines({ objectives, recommended, nearest }: TuningResult): string[] {
+function settingLines({ objectives, recommended, nearest }: TuningResult): string[] {
   const isFront = objectives.length > 1;
   const copy = (label: string, text: string) => `  ${label.padEnd(16)}${text}`;
   const configuration = isFront ? null : (recommended[0]?.configuration ?? null);
