@@ -28,26 +28,20 @@ export interface FileMaker {
   abandon(): void;
 }
 
-/** Makes them in this thread. */
-export class FormattedFiles implements FileMaker {
-  readonly #formatters;
-
-  constructor(files: readonly FormattedFile[]) {
-    this.#formatters = files.map(({ format, file, ...options }) =>
-      createFormatter(format, { ...options, write: (content) => append(file, content) }),
-    );
-  }
-
-  read(page: FilePage): ArrayBuffer {
-    this.#formatters[page.file]?.read(new NoteReader(page));
-    return page.memory;
-  }
-
-  finish(): void {
-    for (const formatter of this.#formatters) formatter.finish();
-  }
-
-  abandon(): void {}
+export function formatInThisThread(files: readonly FormattedFile[]): FileMaker {
+  const formatters = files.map(({ format, file, ...options }) =>
+    createFormatter(format, { ...options, write: (content) => append(file, content) }),
+  );
+  return {
+    read(page) {
+      formatters[page.file]?.read(new NoteReader(page));
+      return page.memory;
+    },
+    finish() {
+      for (const formatter of formatters) formatter.finish();
+    },
+    abandon: () => {},
+  };
 }
 
 function createFormatter(format: ExportFormat, options: FormatterOptions): Formatter {

@@ -1,5 +1,4 @@
 import { assertDefined, notNull } from "../../../kernel/assert.ts";
-import { sumBy } from "../../../kernel/sum.ts";
 import type { Time } from "../../../kernel/time.ts";
 import type { Side } from "../../../network/tcp/stream.ts";
 import type { Formatter, FormatterOptions } from "../formats/export.ts";
@@ -28,7 +27,8 @@ const clientPorts = { first: 32_768, count: 28_000 } as const;
 export function captureFormatter({ from, isCompressed, write }: FormatterOptions): Formatter {
   const buffer = new PacketBuffer();
   const room = new MessageRoom();
-  const packets = new OrderedPackets(buffer, write);
+  /** Packets are written in the order of time, though some come late. */
+  const pending: PacketBlock[] = [];
   const captured = new Map<number, Captured>();
   /** Both ends of each. */
   const streams = new Map<number, readonly [NotedMessages, NotedMessages]>();
@@ -64,8 +64,8 @@ export function captureFormatter({ from, isCompressed, write }: FormatterOptions
     const content = purpose === "message" ? notNull(message) : purpose;
     const made = found.connection.packets(time, side, content, bytes);
     if (time >= from) {
-      for (const packet of found.opening) packets.add(packet);
-      for (const packet of made) packets.add(packet);
+      for (const packet of found.opening) pending.push(packet);
+      for (const packet of made) pending.push(packet);
       if (found.opening.length > 0) found.opening = [];
     } else if (purpose === "handshake" || (purpose === "message" && notNull(message).opening > 0)) {
       found.opening.push(...made);
@@ -73,65 +73,30 @@ export function captureFormatter({ from, isCompressed, write }: FormatterOptions
     if (purpose === "reset") captured.delete(id);
   };
 
+  /** Writes all packets before that time, of which none may come later. */
+  const flush = (before: Time): void => {
+    pending.sort((a, b) => a.time - b.time);
+    const end = pending.findIndex(({ time }) => time >= before);
+    const due = pending.splice(0, end < 0 ? pending.length : end);
+    if (due.length > 0) write(buffer.drain(due));
+  };
+
   const readNote = (notes: NoteReader): void => {
     const type = notes.word();
     if (type === captureNote.connection) follow(notes.word(), notes.word());
     else if (type === captureNote.received)
       assertDefined(captured.get(notes.word())).connection.arrived(notes.word() as Side, notes.word());
-    else if (type === captureNote.written) packets.flush(notes.time());
+    else if (type === captureNote.written) flush(notes.time());
     else if (type === captureNote.message) readMessage(notes);
     else if (type === captureNote.over) streams.delete(notes.word());
     else readPacket(notes);
   };
 
+  write(fileHead());
   return {
     read(notes) {
       while (!notes.isAtEnd) readNote(notes);
     },
-    finish: () => packets.flush(Number.POSITIVE_INFINITY),
+    finish: () => flush(Number.POSITIVE_INFINITY),
   };
-}
-
-/** Writes packets in the order of time, though some come late. */
-class OrderedPackets {
-  readonly #write: (content: Uint8Array) => void;
-  readonly #buffer: PacketBuffer;
-  #pending: PacketBlock[] = [];
-  /** Room for what is written together. */
-  #room = Buffer.alloc(0);
-
-  /** `buffer`: from which the packets are. */
-  constructor(buffer: PacketBuffer, write: (content: Uint8Array) => void) {
-    this.#buffer = buffer;
-    this.#write = write;
-    write(fileHead());
-  }
-
-  add(packet: PacketBlock): void {
-    this.#pending.push(packet);
-  }
-
-  /** Writes all before that time, of which none may come later. */
-  flush(before: Time): void {
-    this.#pending.sort((a, b) => a.time - b.time);
-    const end = this.#pending.findIndex(({ time }) => time >= before);
-    const due = this.#pending.splice(0, end < 0 ? this.#pending.length : end);
-    if (due.length > 0) this.#write(this.#joined(due));
-  }
-
-  /** Most blocks follow each other in memory already, and are copied together. */
-  #joined(blocks: readonly PacketBlock[]): Buffer {
-    const length = sumBy(blocks, ({ length }) => length);
-    if (length > this.#room.length) this.#room = Buffer.allocUnsafe(2 * length);
-    let at = 0;
-    for (let first = 0; first < blocks.length;) {
-      const { chunk, offset } = assertDefined(blocks[first]);
-      let end = offset;
-      for (let next = blocks[first]; next?.chunk === chunk && next.offset === end; next = blocks[++first])
-        end += next.length;
-      at += chunk.bytes.copy(this.#room, at, offset, end);
-      this.#buffer.release(chunk, end - offset);
-    }
-    return this.#room.subarray(0, at);
-  }
 }

@@ -44,7 +44,9 @@ export class MessageNotes {
       this.#addChanges(message, message.stamps, head);
     } else {
       if (message.stamps.count > 0) this.#inMessage = message.stamps;
-      this.#encode(message, this.#room(head, message.length));
+      const bytes = this.#room(head, message.length);
+      if (isResponse(message)) this.#codec.encodeResponse(message, bytes);
+      else this.#codec.encodeRequest(message, bytes);
       this.#notes.word(0);
     }
   }
@@ -72,11 +74,6 @@ export class MessageNotes {
       notes.word(nodeId);
       noteStamp(originStamp, notes);
     }
-  }
-
-  #encode(message: Request | Response, into: Uint8Array<ArrayBuffer>): void {
-    if (isResponse(message)) this.#codec.encodeResponse(message, into);
-    else this.#codec.encodeRequest(message, into);
   }
 
   /** Returns room for `length` bytes, behind which there are `more` words, and one that is always there. */

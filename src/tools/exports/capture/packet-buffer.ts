@@ -1,3 +1,5 @@
+import { assertDefined } from "../../../kernel/assert.ts";
+import { sumBy } from "../../../kernel/sum.ts";
 import type { Time } from "../../../kernel/time.ts";
 
 const chunkSize = 256 * 1024;
@@ -23,6 +25,8 @@ export interface Chunk {
 export class PacketBuffer {
   #chunk = newChunk(chunkSize);
   #end = 0;
+  /** Room for what is written together. */
+  #room = Buffer.alloc(0);
   readonly #free: Chunk[] = [];
 
   /** The block has whatever was in that memory before. `length` is a multiple of four. */
@@ -37,10 +41,24 @@ export class PacketBuffer {
     return block;
   }
 
-  /** So many bytes of its blocks are not needed any more. */
-  release(chunk: Chunk, length: number): void {
-    chunk.used -= length;
-    if (chunk.used === 0 && chunk !== this.#chunk && chunk.bytes.length === chunkSize) this.#free.push(chunk);
+  /**
+   * Frees the blocks, and returns their bytes, which are valid until the next call. Most blocks follow each other in
+   * memory already, and are copied together.
+   */
+  drain(blocks: readonly PacketBlock[]): Buffer {
+    const length = sumBy(blocks, ({ length }) => length);
+    if (length > this.#room.length) this.#room = Buffer.allocUnsafe(2 * length);
+    let at = 0;
+    for (let first = 0; first < blocks.length;) {
+      const { chunk, offset } = assertDefined(blocks[first]);
+      let end = offset;
+      for (let next = blocks[first]; next?.chunk === chunk && next.offset === end; next = blocks[++first])
+        end += next.length;
+      at += chunk.bytes.copy(this.#room, at, offset, end);
+      chunk.used -= end - offset;
+      if (chunk.used === 0 && chunk !== this.#chunk && chunk.bytes.length === chunkSize) this.#free.push(chunk);
+    }
+    return this.#room.subarray(0, at);
   }
 }
 

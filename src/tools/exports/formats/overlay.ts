@@ -6,7 +6,7 @@ import type { ContentOptions, Exporter } from "./export.ts";
 /** The connections at one moment. */
 interface Overlay {
   /** Nodes that are up, ascending. */
-  readonly nodes: readonly number[];
+  readonly nodes: readonly { readonly id: number; readonly site: string; readonly group: string }[];
   readonly edges: readonly { readonly client: number; readonly server: number; readonly since: Time }[];
 }
 
@@ -27,9 +27,9 @@ export function overlayExporter(format: "graphml" | "dot", { scenario, to, write
     before((_, node: number, isLive: boolean) => (isLive ? up.add(node) : up.delete(node))),
     before(connections.nodeDown),
   );
-  const describe = (node: number) => {
-    const place = scenario.cluster.nodes[node - 1];
-    return { site: scenario.network.sites[place?.site ?? 0] ?? "", group: place?.group ?? "" };
+  const describe = (id: number) => {
+    const place = scenario.cluster.nodes[id - 1];
+    return { id, site: scenario.network.sites[place?.site ?? 0] ?? "", group: place?.group ?? "" };
   };
   return {
     ...liveness,
@@ -41,15 +41,13 @@ export function overlayExporter(format: "graphml" | "dot", { scenario, to, write
     messageReceived: before(connections.messageReceived),
     connection: before(connections.connection),
     finish() {
-      const overlay = { nodes: [...up].sort((a, b) => a - b), edges: connections.all() };
-      write(format === "graphml" ? graphml(overlay, describe) : dot(overlay, describe));
+      const overlay = { nodes: [...up].sort((a, b) => a - b).map(describe), edges: connections.all() };
+      write(format === "graphml" ? graphml(overlay) : dot(overlay));
     },
   };
 }
 
-type Describe = (node: number) => { readonly site: string; readonly group: string };
-
-function graphml({ nodes, edges }: Overlay, describe: Describe): string {
+function graphml({ nodes, edges }: Overlay): string {
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     '<graphml xmlns="http://graphml.graphdrawing.org/xmlns">',
@@ -57,10 +55,10 @@ function graphml({ nodes, edges }: Overlay, describe: Describe): string {
     '  <key id="group" for="node" attr.name="group" attr.type="string"/>',
     '  <key id="since" for="edge" attr.name="since_seconds" attr.type="double"/>',
     '  <graph id="overlay" edgedefault="directed">',
-    ...nodes.map((node) => {
-      const { site, group } = describe(node);
-      return `    <node id="n${node}"><data key="site">${xml(site)}</data><data key="group">${xml(group)}</data></node>`;
-    }),
+    ...nodes.map(
+      ({ id, site, group }) =>
+        `    <node id="n${id}"><data key="site">${xml(site)}</data><data key="group">${xml(group)}</data></node>`,
+    ),
     ...edges.map(
       ({ client, server, since }) =>
         `    <edge source="n${client}" target="n${server}"><data key="since">${since / 1e9}</data></edge>`,
@@ -79,14 +77,14 @@ function xml(text: string): string {
 }
 
 /** Sites are clusters, which Graphviz draws with a frame. */
-function dot({ nodes, edges }: Overlay, describe: Describe): string {
-  const sites = [...new Set(nodes.map((node) => describe(node).site))];
+function dot({ nodes, edges }: Overlay): string {
+  const sites = Map.groupBy(nodes, ({ site }) => site);
   return [
     "digraph overlay {",
-    ...sites.flatMap((site, index) => [
+    ...[...sites].flatMap(([site, members], index) => [
       `  subgraph cluster_${index} {`,
       `    label = "${site.replace(/["\\]/g, "\\$&")}";`,
-      ...nodes.filter((node) => describe(node).site === site).map((node) => `    n${node} [label = "${node}"];`),
+      ...members.map(({ id }) => `    n${id} [label = "${id}"];`),
       "  }",
     ]),
     ...edges.map(({ client, server }) => `  n${client} -> n${server};`),

@@ -1,7 +1,6 @@
 import protobuf from "protobufjs/minimal.js";
 import type { Time } from "../../../kernel/time.ts";
 import { faultWords } from "../../../measure/faults/fault-words.ts";
-import type { FaultEffect } from "../../../simulation/faults/fault-effect.ts";
 import type { TracedMessage } from "../../../simulation/traced.ts";
 import type { ContentOptions, Exporter } from "./export.ts";
 
@@ -60,15 +59,30 @@ export function perfettoExporter({ scenario, from, to, write }: ContentOptions):
   /** Messages on their way: the arrow that leads to them, and since when a processor works on them. */
   const underWay = new Map<TracedMessage, { readonly flow: number; readonly sender: number; begun: Time }>();
   let flows = 0;
-  const lanes = new Lanes(faultTrack + 1, (id, node) =>
-    // name, parent_uuid
-    describeTrack(id, (descriptor) =>
-      descriptor.uint32(tag(2, 2)).string("in parallel").uint32(tag(5, 0)).uint64(node),
-    ),
-  );
+  /**
+   * The tracks of each node, the first of which has the node's id. The viewer pairs each end with the latest begin, so
+   * the slices of a track must not cross.
+   */
+  const lanesByNode = new Map<number, { readonly track: number; busyUntil: Time }[]>();
+  let lastTrack = faultTrack;
+  /** The first track that is free for a slice. Slices come in the order of their ends. */
+  const freeTrack = (node: number, since: Time, until: Time): number => {
+    const lanes = lanesByNode.getOrInsertComputed(node, () => [{ track: node, busyUntil: 0 }]);
+    let lane = lanes.find(({ busyUntil }) => busyUntil <= since);
+    if (lane === undefined) {
+      lane = { track: ++lastTrack, busyUntil: 0 };
+      lanes.push(lane);
+      // name, parent_uuid
+      describeTrack(lane.track, (descriptor) =>
+        descriptor.uint32(tag(2, 2)).string("in parallel").uint32(tag(5, 0)).uint64(node),
+      );
+    }
+    lane.busyUntil = until;
+    return lane.track;
+  };
   const slice = (node: number, message: TracedMessage, since: Time, until: Time, flow: Encode) => {
     if (until < from || since >= to) return;
-    const lane = lanes.trackFor(node, since, until);
+    const lane = freeTrack(node, since, until);
     // A slice that crosses an end of the window is cut there, so that it keeps both its events.
     event(Math.max(since, from), lane, "begin", message.kind, (details) => {
       flow(details);
@@ -77,7 +91,6 @@ export function perfettoExporter({ scenario, from, to, write }: ContentOptions):
     });
     event(Math.min(until, to - 1), lane, "end");
   };
-  const active = new Map<FaultEffect, string>();
 
   return {
     messageSent(time, node, message) {
@@ -102,45 +115,10 @@ export function perfettoExporter({ scenario, from, to, write }: ContentOptions):
     nodeDown: (time, node) => event(time, node, "instant", "down"),
     connection: (time, node, { type: kind }) => event(time, node, "instant", kind),
     viewChanged: (time, node, peer, state) => event(time, node, "instant", `sees ${peer} ${state}`),
-    fault(time, effect, isActive) {
-      if (isActive) {
-        active.set(effect, format(effect));
-        event(time, faultTrack, "instant", format(effect));
-      } else {
-        event(time, faultTrack, "instant", `end of ${active.get(effect) ?? format(effect)}`);
-        active.delete(effect);
-      }
-    },
+    fault: (time, effect, isActive) =>
+      event(time, faultTrack, "instant", `${isActive ? "" : "end of "}${format(effect)}`),
     finish: () => write(trace.finish()),
   };
-}
-
-/**
- * The tracks of each node, the first of which has the node's id. The viewer pairs each end with the latest begin, so
- * the slices of a track must not cross.
- */
-class Lanes {
-  readonly #byNode = new Map<number, { readonly track: number; busyUntil: Time }[]>();
-  readonly #declare: (track: number, node: number) => void;
-  #nextTrack: number;
-
-  constructor(firstFreeTrack: number, declare: (track: number, node: number) => void) {
-    this.#nextTrack = firstFreeTrack;
-    this.#declare = declare;
-  }
-
-  /** The first track that is free for a slice. Slices come in the order of their ends. */
-  trackFor(node: number, since: Time, until: Time): number {
-    const lanes = this.#byNode.getOrInsertComputed(node, () => [{ track: node, busyUntil: 0 }]);
-    let lane = lanes.find(({ busyUntil }) => busyUntil <= since);
-    if (lane === undefined) {
-      lane = { track: this.#nextTrack++, busyUntil: 0 };
-      lanes.push(lane);
-      this.#declare(lane.track, node);
-    }
-    lane.busyUntil = until;
-    return lane.track;
-  }
 }
 
 function tag(field: number, wireType: 0 | 1 | 2): number {
