@@ -2,20 +2,19 @@ import { basename, dirname, relative, resolve } from "node:path";
 import { parseDuration } from "../../kernel/units.ts";
 import { SystemError, UserError } from "../../kernel/user-error.ts";
 import { visibleText } from "../../report/safe-text.ts";
-import { fileReader } from "../../runner/files/load-scenario.ts";
+import { fileReader, withUserErrors } from "../../runner/files/load-scenario.ts";
 import { writeReportFile } from "../../runner/files/report-file.ts";
 import { shellCommand } from "../../runner/terminal/command-lines.ts";
 import { exitCode } from "../../runner/terminal/exit-code.ts";
 import type { Io } from "../../runner/terminal/io.ts";
 import { defaults } from "../../scenario/defaults.ts";
-import { ScenarioError } from "../../scenario/scenario-error.ts";
 import { scenarioName } from "../../scenario/scenario-name.ts";
 import { parseLatencyTable } from "../../scenario/sites/latency-table.ts";
 import { type BundledText, readBundle } from "./bundle.ts";
 import { gossipIn } from "./capture/gossip-in.ts";
 import { clusterJson } from "./cluster-report/json.ts";
 import { clusterInFull, clusterSummary } from "./cluster-report/terminal.ts";
-import { ObservationError, type ObservedCluster } from "./cockroach/cluster.ts";
+import { asUserError, ObservationError, type ObservedCluster } from "./cockroach/cluster.ts";
 import { ClusterObserver, heardInfo } from "./cockroach/observer.ts";
 import type { MeasuredSites } from "./cockroach/places.ts";
 import { scenarioText } from "./cockroach/scenario.ts";
@@ -46,7 +45,7 @@ export async function importCluster(request: ImportRequest, io: Io): Promise<num
     return exitCode.ok;
   }
   const path = outputPath(request, io);
-  const rtt = asUserError(null, () => (request.rtt === null ? null : measuredSites(request.rtt, path, io)));
+  const rtt = withUserErrors(() => (request.rtt === null ? null : measuredSites(request.rtt, path, io)));
   const source = request.files.map((file) => basename(file)).join(", ");
   const text = asUserError(null, () => scenarioText(cluster, { name: scenarioName(out), source, rtt }));
   writeReportFile(path, out, text);
@@ -110,16 +109,6 @@ function observePart({ name, text }: BundledText, observer: ClusterObserver, pro
     if (!(error instanceof ObservationError)) throw error;
     problems.push(`${name}: ${error.message}`);
     return false;
-  }
-}
-
-function asUserError<T>(file: string | null, action: () => T): T {
-  try {
-    return action();
-  } catch (error) {
-    if (error instanceof ScenarioError) throw new UserError(...error.lines);
-    if (!(error instanceof ObservationError)) throw error;
-    throw new UserError(file === null ? error.message : `${file}: ${error.message}`);
   }
 }
 

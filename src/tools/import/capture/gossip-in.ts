@@ -61,11 +61,8 @@ function messagesIn<Message extends Request | Response>(
 ): readonly Message[] {
   return sent.runs.flatMap((run, index) => {
     const isFromStart = sent.isWhole && index === 0;
-    const start = isFromStart
-      ? run.subarray(0, preface.length).equals(preface)
-        ? preface.length
-        : 0
-      : findFrames(run);
+    const afterPreface = run.subarray(0, preface.length).equals(preface) ? preface.length : 0;
+    const start = isFromStart ? afterPreface : findFrames(run);
     if (start === null) return [];
     const streams = new Map<number, Buffer[]>();
     for (const { type, stream, payload } of framesIn(run.subarray(start)).frames) {

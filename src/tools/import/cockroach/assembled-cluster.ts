@@ -4,22 +4,14 @@ import type { Duration } from "../../../kernel/time.ts";
 import { formatCount } from "../../../kernel/units.ts";
 import { maxNodes } from "../../../scenario/cluster/node-fields.ts";
 import { show } from "../../../scenario/written.ts";
-import {
-  type ObservedCluster,
-  type ObservedConnection,
-  type ObservedInfo,
-  type ObservedNode,
-  type RoundTrip,
-  tidied,
-} from "./cluster.ts";
+import { type ObservedCluster, type ObservedInfo, type ObservedNode, tidied } from "./cluster.ts";
 import { type ConnectionReport, latestConnections, publishedReports } from "./connection-reports.ts";
 import { formatNodes, liveNodes, type NodeStates } from "./live-nodes.ts";
 import { isRedacted } from "./localities.ts";
 import { decodeLiveness, decodeReplicas, decodeStore, uuidOf } from "./stored-values.ts";
 
 /** The data that a `ClusterObserver` has collected. */
-export interface Heard extends NodeStates {
-  readonly infos: readonly ObservedInfo[];
+export interface Heard extends NodeStates, Pick<ObservedCluster, "infos" | "roundTrips" | "isContinuous"> {
   /** Nodes reported by other nodes, by id. */
   readonly told: ReadonlyMap<number, Pick<ObservedNode, "address"> & Partial<ObservedNode>>;
   /** The builds that logs name, by node; 0 for an unknown one. */
@@ -27,8 +19,6 @@ export interface Heard extends NodeStates {
   /** How many nodes there are at least. */
   readonly nodeCount: number;
   readonly reports: readonly ConnectionReport[];
-  readonly roundTrips: readonly RoundTrip[];
-  readonly isContinuous: boolean;
   /** Gets a note about each value that cannot be decoded. */
   readonly skipped: Set<string>;
 }
@@ -49,7 +39,7 @@ export function assembledCluster(heard: Heard): ObservedCluster {
   const connections = latestConnections([...heard.reports, ...publishedReports(infos)]);
   const stores = decoded((key) => storeIdOfKey(key) !== null, decodeStore);
   const descriptors = decoded((key) => nodeIdOfKey(key) !== null, decodeNodeDescriptor);
-  const all = allNodes({ ...heard, descriptors, stores, connections });
+  const all = allNodes(heard, descriptors, stores, connections);
   const expirations = new Map(heard.expirations);
   for (const { nodeId, expiration } of decoded((key) => key.startsWith("liveness:"), decodeLiveness)) {
     const seconds = Number(expiration / 1_000_000_000n);
@@ -89,29 +79,27 @@ function leaseOf(value: Uint8Array, { originStamps }: ObservedInfo): Duration | 
   return stamp === undefined ? null : tidied(Number(expiration - stamp));
 }
 
-interface Known extends Pick<Heard, "told" | "nodeCount" | "buildTags"> {
-  readonly descriptors: readonly NodeDescriptor[];
-  readonly stores: readonly { readonly storeId: number; readonly nodeId: number }[];
-  readonly connections: readonly ObservedConnection[];
-}
-
-function allNodes(known: Known): Pick<ObservedCluster, "nodes" | "assumed"> {
-  const { told } = known;
-  const described = new Map(known.descriptors.filter(({ nodeId }) => nodeId > 0).map((each) => [each.nodeId, each]));
+function allNodes(
+  { told, nodeCount, buildTags }: Heard,
+  descriptors: readonly NodeDescriptor[],
+  stores: readonly { readonly storeId: number; readonly nodeId: number }[],
+  connections: ObservedCluster["connections"],
+): Pick<ObservedCluster, "nodes" | "assumed"> {
+  const described = new Map(descriptors.filter(({ nodeId }) => nodeId > 0).map((each) => [each.nodeId, each]));
   const storesOf = new Map<number, number[]>();
-  for (const { storeId, nodeId } of known.stores) storesOf.getOrInsert(nodeId, []).push(storeId);
+  for (const { storeId, nodeId } of stores) storesOf.getOrInsert(nodeId, []).push(storeId);
   const ids = new Set([...described.keys(), ...told.keys()]);
-  for (const { client, server } of known.connections) ids.add(client).add(server);
+  for (const { client, server } of connections) ids.add(client).add(server);
   // Descriptors of stores live for a minute or two, so that a removed node may still have some.
   if (described.size === 0) for (const nodeId of storesOf.keys()) if (nodeId > 0) ids.add(nodeId);
-  const assumed = addUnnamed(ids, known.nodeCount);
+  const assumed = addUnnamed(ids, nodeCount);
   const nodes = [...ids]
     .sort((a, b) => a - b)
     .map((id): ObservedNode => {
       const [descriptor, other] = [described.get(id), told.get(id)];
       const version = descriptor?.serverVersion ?? other?.version ?? null;
       // A log may be from before an upgrade.
-      const logged = version?.major ? "" : (known.buildTags.get(id) ?? known.buildTags.get(0) ?? "");
+      const logged = version?.major ? "" : (buildTags.get(id) ?? buildTags.get(0) ?? "");
       return {
         id,
         address: descriptor?.address ?? other?.address ?? "",

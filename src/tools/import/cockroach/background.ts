@@ -7,6 +7,7 @@ import type { Duration } from "../../../kernel/time.ts";
 import { exactDuration, exactSize } from "../../../kernel/units.ts";
 import { changesUntilPublished } from "../../../scenario/cockroach/store-changes.ts";
 import { type ObservedCluster, type ObservedInfo, tidied } from "./cluster.ts";
+import type { WrittenOptions } from "./patches.ts";
 
 /** What nodes publish by themselves, as far as it differs from their release. */
 export interface ObservedBackground {
@@ -19,19 +20,22 @@ export interface ObservedBackground {
 
 type Options = { readonly [Name in keyof BackgroundOptions]?: string | number | boolean };
 
-interface Context {
+/** The nodes for which a workload is made. */
+export interface WorkloadContext {
   readonly cluster: ObservedCluster;
   readonly release: Release;
-  /** Whether the cluster has a node with this id. */
-  readonly hasNode: (id: number) => boolean;
+  /** Options of `use` in which the nodes' build differs from its release. */
+  readonly patched: WrittenOptions;
+  /** Ids in the scenario by those in the cluster. */
+  readonly idOf: ReadonlyMap<number, number>;
 }
 
 /** Keys that nodes publish in every release, and that need no options beside those below. */
 const usualKeys =
   /^(?:node|store|liveness|gossip-clients|distsql-draining|table-stat-added):\d+$|^(?:first-range|cluster-id|sentinel)$/;
 
-export function observedBackground(context: Context): ObservedBackground {
-  const { cluster, release, hasNode } = context;
+export function observedBackground(context: WorkloadContext): ObservedBackground {
+  const { cluster, release, idOf } = context;
   if (cluster.infos.length === 0) {
     const assumption = "no infos were seen; nodes publish what those of their release do";
     return { options: {}, assumptions: [assumption], leftOver: [] };
@@ -40,7 +44,7 @@ export function observedBackground(context: Context): ObservedBackground {
   const isLeftOver = ({ key }: ObservedInfo) => {
     if (key === systemConfigKey) return backgrounds[release].systemConfig === null;
     const version = idWith("distsql-version:", key);
-    return version === null ? !usualKeys.test(key) : !hasNode(version);
+    return version === null ? !usualKeys.test(key) : !idOf.has(version);
   };
   return {
     options: { ...rangeOptions(context), ...stores.options, ...otherOptions(context) },
@@ -49,7 +53,7 @@ export function observedBackground(context: Context): ObservedBackground {
   };
 }
 
-function rangeOptions({ cluster, release }: Context): Options {
+function rangeOptions({ cluster, release }: WorkloadContext): Options {
   const usual = backgrounds[release];
   const { infos, nodes, rangeReplicas, leaseDuration } = cluster;
   const sentinelTtl = infos.find(({ key }) => key === sentinelKey)?.ttl ?? null;
@@ -70,7 +74,7 @@ function unless<Value>(usual: Value, name: keyof Options, value: Value, write: (
   return value === usual ? {} : { [name]: write(value) };
 }
 
-function storeOptions({ cluster, release }: Context): Pick<ObservedBackground, "options" | "assumptions"> {
+function storeOptions({ cluster, release }: WorkloadContext): Pick<ObservedBackground, "options" | "assumptions"> {
   const usual = backgrounds[release];
   const { infos, nodes } = cluster;
   const stores = infos.filter(({ key }) => idWith("store:", key) !== null);
@@ -98,7 +102,8 @@ function storeOptions({ cluster, release }: Context): Pick<ObservedBackground, "
  * they start, whatever their turn is: such a version does not count.
  */
 function publicationInterval(stores: readonly ObservedInfo[], infos: readonly ObservedInfo[]): Duration {
-  const end = infos.reduce((last, { originStamps }) => maxOf(last, originStamps.at(-1) ?? 0n), 0n);
+  const lastStamps = infos.map(({ originStamps }) => originStamps.at(-1) ?? 0n);
+  const end = lastStamps.reduce((latest, stamp) => (stamp > latest ? stamp : latest), 0n);
   const startOf = new Map(infos.map(({ key, originStamps }) => [key, originStamps[0] ?? 0n]));
   let [publications, time] = [0, 0];
   for (const { nodeId, originStamps } of stores) {
@@ -114,10 +119,6 @@ function publicationInterval(stores: readonly ObservedInfo[], infos: readonly Ob
 /** Nanoseconds from the first version of a node's own descriptor until it has published its stores. */
 const startTime = 5_000_000_000n;
 
-function maxOf(a: bigint, b: bigint): bigint {
-  return a > b ? a : b;
-}
-
 /**
  * The mean time between two changes of a store whose descriptor comes ahead of its turn so often that it is published
  * every `mean`; null where none does.
@@ -130,17 +131,18 @@ function storeChangeInterval(mean: Duration, interval: Duration, release: Releas
   return Math.max(1, tidied(1 / (1 / mean - 1 / interval) / needed));
 }
 
-function otherOptions({ cluster: { infos }, release, hasNode }: Context): Options {
+function otherOptions({ cluster: { infos }, release, idOf }: WorkloadContext): Options {
   const usual = backgrounds[release];
   const idsWith = (prefix: string) => infos.flatMap(({ key }) => idWith(prefix, key) ?? []);
   const systemConfig = infos.find(({ key }) => key === systemConfigKey)?.size ?? 0;
-  const removed = idsWith("distsql-draining:").filter((id) => !hasNode(id)).length;
+  const removed = idsWith("distsql-draining:").filter((id) => !idOf.has(id)).length;
+  const hasVersions = idsWith("distsql-version:").some((id) => idOf.has(id));
   const statistics = idsWith("table-stat-added:").length;
   const descriptors = infos.filter(({ key, size }) => idWith("node:", key) !== null && size > 0);
   return {
     ...(descriptors.length === 0 ? {} : unless(usual.nodeSize, "nodeSize", meanSize(descriptors), exactSize)),
     ...(usual.systemConfig === null ? {} : unless(usual.systemConfig, "systemConfig", systemConfig, exactSize)),
-    ...unless(usual.distsqlVersion, "distsqlVersion", idsWith("distsql-version:").some(hasNode), String),
+    ...unless(usual.distsqlVersion, "distsqlVersion", hasVersions, String),
     ...(removed === 0 ? {} : { removedNodes: removed }),
     ...(statistics === 0 ? {} : { droppedTables: statistics }),
   };

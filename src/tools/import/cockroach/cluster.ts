@@ -1,6 +1,7 @@
 import type { ServerVersion, Tier } from "../../../gossip/wire/descriptors.ts";
 import { sum, sumBy } from "../../../kernel/sum.ts";
 import type { Duration } from "../../../kernel/time.ts";
+import { UserError } from "../../../kernel/user-error.ts";
 
 /** A real cluster as described by its gossip, from a tap or from snapshots of nodes. Collected by `ClusterObserver`. */
 export interface ObservedCluster {
@@ -133,4 +134,14 @@ export function tidied(duration: Duration): Duration {
 /** An observation that cannot be read, or of which no scenario can be made. The message is one line. */
 export class ObservationError extends Error {
   override readonly name = "ObservationError";
+}
+
+/** Turns an `ObservationError` of `action` into a `UserError`, which names the `source` if there is one. */
+export function asUserError<T>(source: string | null, action: () => T): T {
+  try {
+    return action();
+  } catch (error) {
+    if (!(error instanceof ObservationError)) throw error;
+    throw new UserError(source === null ? error.message : `${source}: ${error.message}`);
+  }
 }

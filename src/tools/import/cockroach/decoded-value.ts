@@ -2,6 +2,7 @@ import { type MessageName, plainMessage } from "../../../gossip/wire/proto.ts";
 import { orNull } from "../../../kernel/or-null.ts";
 import { formatBytes, formatCount, formatDuration } from "../../../kernel/units.ts";
 import type { ObservedInfo } from "./cluster.ts";
+import { listIn, recordIn } from "./json-values.ts";
 import { decodeLiveness, decodeReplicas, uuidOf } from "./stored-values.ts";
 
 type Plain = Readonly<Record<string, unknown>>;
@@ -46,8 +47,8 @@ export function formatValue(info: ObservedInfo): string {
 const phrases: Readonly<Record<string, (value: Plain, info: ObservedInfo) => string>> = {
   "node:": formatNode,
   "store:": (value) => {
-    const capacity = partOf(value, "capacity");
-    const { node_id: node } = partOf(value, "node");
+    const capacity = recordIn(value, "capacity") ?? {};
+    const node = recordIn(value, "node")?.node_id;
     const counts = `${formatCount(Number(capacity.range_count ?? 0))} ranges, ${formatCount(Number(capacity.lease_count ?? 0))} leases`;
     const bytes = (name: string) => formatBytes(Number(capacity[name] ?? 0));
     return `on n${node}: ${counts}, ${bytes("used")} used, ${bytes("available")} of ${bytes("capacity")} available${attributesOf(value)}`;
@@ -65,21 +66,16 @@ const phrases: Readonly<Record<string, (value: Plain, info: ObservedInfo) => str
 };
 
 function formatNode(value: Plain): string {
-  const address = partOf(value, "address").address_field;
-  const { tiers } = partOf(value, "locality");
-  const locality = (Array.isArray(tiers) ? (tiers as Plain[]) : []).map((tier) => `${tier.key}=${tier.value}`);
+  const address = recordIn(value, "address")?.address_field;
+  const tiers = listIn(recordIn(value, "locality"), "tiers") as readonly Plain[];
+  const locality = tiers.map((tier) => `${tier.key}=${tier.value}`);
   const parts = [address, locality.join(), value.build_tag].filter((part) => part !== undefined && part !== "");
   return parts.join(" ") + attributesOf(value);
 }
 
 function attributesOf(value: Plain): string {
-  const { attrs } = partOf(value, "attrs");
-  return Array.isArray(attrs) && attrs.length > 0 ? ` (${attrs.join(", ")})` : "";
-}
-
-function partOf(value: Plain, name: string): Plain {
-  const part = value[name];
-  return typeof part === "object" && part !== null ? (part as Plain) : {};
+  const attrs = listIn(recordIn(value, "attrs"), "attrs");
+  return attrs.length > 0 ? ` (${attrs.join(", ")})` : "";
 }
 
 /** Formats a value as one line of YAML. */

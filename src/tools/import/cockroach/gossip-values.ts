@@ -14,30 +14,24 @@ const knownKey =
 
 /**
  * Reads lines that `cockroach debug gossip-values` prints: `"node:1": {NodeID:1 Address:…}`. The values are encoded
- * again, so that their sizes are those of the release, or nearly.
+ * again, so that their sizes are those of the release, or nearly. The reader returns how many infos are certain now,
+ * those of earlier lines included.
  */
-export class GossipValues {
-  readonly #observer: ClusterObserver;
+export function gossipValueReader(observer: ClusterObserver): (line: string) => number {
   /** Lines before the first with a known key: they may be anything. */
-  #early: HeardInfo[] | null = [];
-
-  constructor(observer: ClusterObserver) {
-    this.#observer = observer;
-  }
-
-  /** Returns how many infos are certain now, those of earlier lines included. */
-  read(line: string): number {
+  let early: HeardInfo[] | null = [];
+  return (line) => {
     const info = infoIn(line);
     if (info === null) return 0;
-    if (this.#early !== null && !knownKey.test(info.key)) {
-      if (this.#early.length < maxEarly) this.#early.push(info);
+    if (early !== null && !knownKey.test(info.key)) {
+      if (early.length < maxEarly) early.push(info);
       return 0;
     }
-    const infos = [...(this.#early ?? []), info];
-    this.#early = null;
-    for (const each of infos) this.#observer.info(each);
+    const infos = [...(early ?? []), info];
+    early = null;
+    for (const each of infos) observer.info(each);
     return infos.length;
-  }
+  };
 }
 
 const maxEarly = 10_000;

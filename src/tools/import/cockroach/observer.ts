@@ -14,7 +14,7 @@ import {
   type RoundTrip,
   tidied,
 } from "./cluster.ts";
-import { type ConnectionReport, LoggedGossip } from "./connection-reports.ts";
+import type { ConnectionReport, LoggedList } from "./connection-reports.ts";
 
 /** An info as sent or reported by a node. Times are in nanoseconds since 1970. */
 export interface HeardInfo {
@@ -65,11 +65,11 @@ interface Entry {
  * throws.
  */
 export class ClusterObserver {
-  readonly logs = new LoggedGossip();
   readonly #isContinuous: boolean;
   readonly #entries = new Map<string, Entry>();
   readonly #told = new Map<number, HeardNode>();
   readonly #reports: ConnectionReport[] = [];
+  readonly #logged = new Map<string, LoggedList>();
   /** By "from to". */
   readonly #roundTrips = new Map<string, RoundTrip>();
   readonly #skipped = new Set<string>();
@@ -137,6 +137,16 @@ export class ClusterObserver {
     this.#reports.push(report);
   }
 
+  /**
+   * Returns a list of a log, to be filled. Clusters change, so of each name only the latest counts, in whichever file
+   * it stands; among equal times, the last one read.
+   */
+  beginList(name: string, time: number | null, count = 0): LoggedList {
+    const list = { connections: [], nodes: [], count, time };
+    if ((time ?? 0) >= (this.#logged.get(name)?.time ?? 0)) this.#logged.set(name, list);
+    return list;
+  }
+
   /** Records, in one line, data that could not be used, and why. */
   skip(what: string): void {
     this.#skipped.add(what);
@@ -145,7 +155,7 @@ export class ClusterObserver {
   /** Everything observed so far. */
   cluster(): ObservedCluster {
     const skipped = new Set(this.#skipped);
-    const logged = this.logs.lists();
+    const logged = [...this.#logged.values()];
     const told = new Map<number, HeardNode>();
     for (const node of [...logged.flatMap(({ nodes }) => nodes), ...this.#told.values()]) addNode(told, node);
     const infos = [...this.#entries.entries()]

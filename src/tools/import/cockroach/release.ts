@@ -52,8 +52,7 @@ function stated(version: ObservedNode["version"]): number | null {
 
 /** "25.3 to 26.1" */
 function firstCovered(release: Exclude<Release, "greatdb">): number {
-  const [major = 0, minor = 0] = steps[release].covers.split(" ", 1)[0]?.split(".").map(Number) ?? [];
-  return orderOf(major, minor);
+  return builtAs(steps[release].covers.split(" ", 1)[0] ?? "") ?? 0;
 }
 
 function orderOf(major: number, minor: number): number {

@@ -2,7 +2,7 @@ import { isRecord } from "../../../kernel/json.ts";
 import { countOf } from "../../../report/format.ts";
 import { ObservationError } from "./cluster.ts";
 import { areClusterColumns, columnName, observeRow } from "./cluster-rows.ts";
-import { GossipValues } from "./gossip-values.ts";
+import { gossipValueReader } from "./gossip-values.ts";
 import { observeInfoStatus } from "./info-status.ts";
 import { idIn, parseExactJson, recordIn, textIn } from "./json-values.ts";
 import { observeNodeStatus } from "./node-status.ts";
@@ -72,14 +72,14 @@ function observeJsonRow(json: unknown, observer: ClusterObserver): boolean {
 /** Passes the parts of one text to the readers of each format, and counts what they find. */
 class TextReader {
   readonly #observer: ClusterObserver;
-  readonly #values: GossipValues;
+  readonly #readValues: (line: string) => number;
   readonly #log: StatusLog;
   readonly #table: NodeTable;
   readonly #counts = new Map<string, number>();
 
   constructor(observer: ClusterObserver) {
     this.#observer = observer;
-    this.#values = new GossipValues(observer);
+    this.#readValues = gossipValueReader(observer);
     this.#log = new StatusLog(observer);
     this.#table = new NodeTable(observer);
   }
@@ -106,7 +106,7 @@ class TextReader {
   readLines(text: string, time: number | null = null): void {
     for (const line of text.replace(/[\u00a0\u202f]/g, " ").split(/\r\n|\n|\r/)) {
       if (line === "" || line.length > maxLine) continue;
-      const values = this.#values.read(line);
+      const values = this.#readValues(line);
       if (values > 0) this.#found("gossip value", values);
       else if (this.#log.read(line, time)) this.#found("log line");
       else this.#foundRows(this.#table.read(line));

@@ -62,7 +62,7 @@ export class StatusLog {
   #readStatus(text: string): boolean {
     const [, count] = /\bgossip status \([^()]*?(\d{1,7}) nodes?\)/.exec(text) ?? [];
     if (count !== undefined) {
-      const { nodes } = this.#observer.logs.begin(`status of ${this.#own}`, this.#time, Number(count));
+      const { nodes } = this.#observer.beginList(`status of ${this.#own}`, this.#time, Number(count));
       nodes.push({ id: this.#own, address: "" });
       this.#hasStatus = true;
       return true;
@@ -85,7 +85,7 @@ export class StatusLog {
 
   #begin(section: Section): LoggedList {
     const name = section === "connectivity" ? section : `${section} of ${this.#own}`;
-    const list = this.#observer.logs.begin(name, this.#time);
+    const list = this.#observer.beginList(name, this.#time);
     this.#current = { section, list };
     return list;
   }
@@ -129,7 +129,7 @@ export class StatusLog {
       /refusing gossip from (?:node |n)(\d{1,9}) .*forwarding to (?:node |n)?(\d{1,9}) \(\{?(?:tcp )?([^\s{}()]+)/;
     const [, refused, other, address] = pattern.exec(text) ?? [];
     if (refused === undefined || other === undefined || address === undefined) return false;
-    const { nodes } = this.#observer.logs.begin(`refusal of ${refused} by ${this.#own} for ${other}`, this.#time);
+    const { nodes } = this.#observer.beginList(`refusal of ${refused} by ${this.#own} for ${other}`, this.#time);
     nodes.push({ id: Number(refused), address: "" }, { id: this.#own, address: "" });
     nodes.push({ id: Number(other), address: isRedacted(address) ? "" : address });
     return true;

@@ -1,30 +1,18 @@
-import type { Release } from "../../../gossip/releases/versions.ts";
 import { mean } from "../../../kernel/sum.ts";
 import { exactDuration, exactSize } from "../../../kernel/units.ts";
 import { keyProblems } from "../../../scenario/workload/key-problems.ts";
 import { show } from "../../../scenario/written.ts";
-import { observedBackground } from "./background.ts";
-import { type ObservedCluster, type ObservedInfo, publishingInterval, tidied } from "./cluster.ts";
-import type { WrittenOptions } from "./patches.ts";
+import { observedBackground, type WorkloadContext } from "./background.ts";
+import { type ObservedInfo, publishingInterval, tidied } from "./cluster.ts";
 import { comment, inline, scalar } from "./yaml-text.ts";
-
-/** The nodes for which a workload is made. */
-export interface WorkloadContext {
-  readonly cluster: ObservedCluster;
-  readonly release: Release;
-  /** Options of `use` in which the nodes' build differs from its release. */
-  readonly patched: WrittenOptions;
-  /** Ids in the scenario by those in the cluster. */
-  readonly idOf: ReadonlyMap<number, number>;
-}
 
 /**
  * The lines below `workload:`. Every info that was seen is either published by `use`, has an item of its own, or is
  * named in a comment.
  */
 export function workloadLines(context: WorkloadContext): string[] {
-  const { cluster, release, idOf } = context;
-  const background = observedBackground({ cluster, release, hasNode: (id) => idOf.has(id) });
+  const { cluster, release } = context;
+  const background = observedBackground(context);
   const { assumptions, leftOver } = background;
   // What was seen counts more than what the build suggests.
   const hasSentinel = cluster.infos.some(({ key, ttl }) => key === "sentinel" && ttl !== null);

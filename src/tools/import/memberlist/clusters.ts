@@ -141,7 +141,7 @@ function nameOf(cluster: GossipCluster, all: readonly GossipCluster[]): string |
 }
 
 function formatClusters(all: readonly GossipCluster[]): string[] {
-  const format = (cluster: GossipCluster) => {
+  return all.map((cluster) => {
     const [{ program, namespace, label, joins, place, problem }] = cluster;
     const facts = [
       problem === undefined ? program : "not modelled",
@@ -150,8 +150,7 @@ function formatClusters(all: readonly GossipCluster[]): string[] {
       joins?.[0] && `joins ${joins[0].name.replace(/\s.*/s, "")}`,
     ];
     return `${nameOf(cluster, all)} (${[...facts.filter(Boolean), `${place.file}:${place.line}`].join(", ")})`;
-  };
-  return all.map(format);
+  });
 }
 
 /** The cluster's own documents, and those that nothing else claims. */

@@ -15,77 +15,68 @@ const maxDepth = 50;
  * parsers on npm are Go programs compiled to megabytes, and give no lines.)
  */
 export function hclEntries(file: ConfigurationText): ConfigEntry[] {
-  return new HclReader(file).entries;
-}
-
-class HclReader {
-  readonly entries: ConfigEntry[] = [];
-  readonly #file: string;
-  readonly #tokens: HclToken[];
-  #at = 0;
-
-  constructor(file: ConfigurationText) {
-    this.#file = file.name;
-    this.#tokens = hclTokens(file);
-    while (this.#at < this.#tokens.length) {
-      if (this.#takes("{")) this.#object([], 0);
-      else this.#setting([], 0);
-    }
+  const tokens = hclTokens(file);
+  const entries: ConfigEntry[] = [];
+  let at = 0;
+  while (at < tokens.length) {
+    if (takes("{")) readObject([], 0);
+    else readSetting([], 0);
   }
+  return entries;
 
-  #object(path: readonly string[], depth: number): void {
-    while (!this.#takes("}")) this.#setting(path, depth + 1);
+  function readObject(path: readonly string[], depth: number): void {
+    while (!takes("}")) readSetting(path, depth + 1);
   }
 
   /** `name = value`, `name: value`, or a block with any labels. */
-  #setting(path: readonly string[], depth: number): void {
-    const key = this.#next("the name of a setting");
-    if (!this.#takes("=") && !this.#takes(":")) {
-      while (this.#tokens[this.#at]?.isValue && this.#tokens[this.#at]?.line === key.line) this.#at++;
-      if (this.#tokens[this.#at]?.text !== "{") this.#fail(key, 'expected "=" or "{" after the name of a setting');
+  function readSetting(path: readonly string[], depth: number): void {
+    const key = next("the name of a setting");
+    if (!takes("=") && !takes(":")) {
+      while (tokens[at]?.isValue && tokens[at]?.line === key.line) at++;
+      if (tokens[at]?.text !== "{") fail(key, 'expected "=" or "{" after the name of a setting');
     }
-    this.#value([...path, key.text], key.line, depth);
-    this.#takes(",");
+    readValue([...path, key.text], key.line, depth);
+    takes(",");
   }
 
-  #value(path: readonly string[], line: number, depth: number): void {
-    const place = { file: this.#file, line, name: path.join(".") };
-    if (depth > maxDepth) this.#fail(place, "nested too deeply");
-    if (this.#takes("{")) this.#object(path, depth);
-    else if (this.#takes("[")) this.#list(path, place, depth);
-    else this.entries.push(entryAt(place, path, this.#scalar(place.name)));
+  function readValue(path: readonly string[], line: number, depth: number): void {
+    const place = { file: file.name, line, name: path.join(".") };
+    if (depth > maxDepth) fail(place, "nested too deeply");
+    if (takes("{")) readObject(path, depth);
+    else if (takes("[")) readList(path, place, depth);
+    else entries.push(entryAt(place, path, readScalar(place.name)));
   }
 
-  #list(path: readonly string[], place: ConfigurationPlace, depth: number): void {
-    for (let index = 0; !this.#takes("]"); index++) {
-      const token = this.#tokens[this.#at];
-      if (token?.isValue) this.#value([...path, `${index}`], token.line, depth + 1);
-      else this.#value(path, place.line, depth + 1);
-      this.#takes(",");
+  function readList(path: readonly string[], place: ConfigurationPlace, depth: number): void {
+    for (let index = 0; !takes("]"); index++) {
+      const token = tokens[at];
+      if (token?.isValue) readValue([...path, `${index}`], token.line, depth + 1);
+      else readValue(path, place.line, depth + 1);
+      takes(",");
     }
   }
 
-  #scalar(name: string): string | null {
-    const { text } = this.#next(`a value for ${name}`);
+  function readScalar(name: string): string | null {
+    const { text } = next(`a value for ${name}`);
     return text === "null" ? null : text;
   }
 
-  #takes(punctuation: string): boolean {
-    const token = this.#tokens[this.#at];
+  function takes(punctuation: string): boolean {
+    const token = tokens[at];
     const isThere = token?.text === punctuation && !token.isValue;
-    if (isThere) this.#at++;
+    if (isThere) at++;
     return isThere;
   }
 
-  #next(expected: string): HclToken {
-    const token = this.#tokens[this.#at++];
+  function next(expected: string): HclToken {
+    const token = tokens[at++];
     if (token?.isValue) return token;
     const found = token === undefined ? "the end of the file" : `"${token.text}"`;
-    return this.#fail(token ?? this.#tokens.at(-1) ?? { line: 1 }, `expected ${expected}, found ${found}`);
+    return fail(token ?? tokens.at(-1) ?? { line: 1 }, `expected ${expected}, found ${found}`);
   }
 
-  #fail({ line }: { line: number }, problem: string): never {
-    throw new ConfigurationError({ file: this.#file, line }, problem);
+  function fail({ line }: { line: number }, problem: string): never {
+    throw new ConfigurationError({ file: file.name, line }, problem);
   }
 }
 

@@ -42,7 +42,7 @@ export function yamlDocuments({ name: file, text }: ConfigurationText): YamlEntr
   // The parser's check for duplicate keys takes quadratic time. The later one wins, and the earlier one is listed.
   return parseAllDocuments(plain, { lineCounter, prettyErrors: false, uniqueKeys: false }).map((document) => {
     const [error] = document.errors;
-    if (error === undefined) return new YamlWalk(document, source).entries;
+    if (error === undefined) return entriesOf(document, source);
     const hint = text.includes("{{") ? "; if this is a template, render it first" : "";
     // After a colon, the parser quotes the file, which may hold secrets.
     const problem = error.message.replace(/(?<=\w): .*/s, "");
@@ -60,64 +60,58 @@ interface YamlSource {
   nodesLeft: number;
 }
 
-class YamlWalk {
-  readonly entries: YamlEntry[] = [];
-  readonly #source: YamlSource;
-  readonly #aliases = new Map<unknown, unknown>();
+function entriesOf(document: Document, source: YamlSource): YamlEntry[] {
+  const { file, lineAt, restore } = source;
+  const entries: YamlEntry[] = [];
+  const aliases = new Map<unknown, unknown>();
+  const anchors = new Map<string, unknown>();
+  visit(document, {
+    Node: (_, node) => {
+      if (isAlias(node)) aliases.set(node, anchors.get(node.source));
+      else if (node.anchor) anchors.set(node.anchor, node);
+    },
+  });
+  add(document.contents, [], 1, 0);
+  return entries;
 
-  constructor(document: Document, source: YamlSource) {
-    this.#source = source;
-    const anchors = new Map<string, unknown>();
-    visit(document, {
-      Node: (_, node) => {
-        if (isAlias(node)) this.#aliases.set(node, anchors.get(node.source));
-        else if (node.anchor) anchors.set(node.anchor, node);
-      },
-    });
-    this.#add(document.contents, [], 1, 0);
-  }
-
-  #add(given: unknown, path: readonly string[], line: number, depth: number): void {
-    const { file, lineAt, restore } = this.#source;
+  function add(given: unknown, path: readonly string[], line: number, depth: number): void {
     const place = { file, line };
-    if (depth > maxDepth || --this.#source.nodesLeft < 0)
+    if (depth > maxDepth || --source.nodesLeft < 0)
       throw new ConfigurationError(place, "too many settings, or nested too deeply");
-    const node = isAlias(given) ? this.#aliases.get(given) : given;
+    const node = isAlias(given) ? aliases.get(given) : given;
     if (node === undefined) throw new ConfigurationError(place, "not YAML: an alias has no anchor");
     if (isScalar(node) && node.value !== null) {
       const entry = entryAt(place, path, restore(node.source ?? String(node.value)));
-      this.entries.push({ ...entry, isBlock: node.type === "BLOCK_LITERAL" });
+      entries.push({ ...entry, isBlock: node.type === "BLOCK_LITERAL" });
     } else if (isSeq(node) && node.items.length > 0) {
       for (const [index, item] of node.items.entries())
-        this.#add(item, [...path, String(index)], isNode(item) ? lineAt(item.range?.[0]) : line, depth + 1);
+        add(item, [...path, String(index)], isNode(item) ? lineAt(item.range?.[0]) : line, depth + 1);
     } else if (isMap(node) && node.items.length > 0) {
-      this.#addPairs(node.items, path, line, depth + 1);
+      addPairs(node.items, path, line, depth + 1);
     } else {
-      this.entries.push(entryAt(place, path, null));
+      entries.push(entryAt(place, path, null));
     }
   }
 
-  #addPairs(pairs: readonly Pair[], path: readonly string[], line: number, depth: number): void {
-    const { file, lineAt, restore } = this.#source;
+  function addPairs(pairs: readonly Pair[], path: readonly string[], line: number, depth: number): void {
     const isMerge = ({ key }: Pair) => isScalar(key) && key.source === "<<";
     const lastKeys = new Map(pairs.flatMap(({ key }) => (isScalar(key) ? [[key.source, key] as const] : [])));
-    const start = this.entries.length;
+    const start = entries.length;
     for (const { value } of pairs.filter(isMerge))
-      for (const base of isSeq(value) ? value.items.toReversed() : [value]) this.#add(base, path, line, depth);
+      for (const base of isSeq(value) ? value.items.toReversed() : [value]) add(base, path, line, depth);
     // A mapping's own key replaces a merged one as a whole.
-    for (const merged of this.entries.splice(start))
-      if (!lastKeys.has(merged.path[path.length])) this.entries.push(merged);
+    for (const merged of entries.splice(start)) if (!lastKeys.has(merged.path[path.length])) entries.push(merged);
     for (const { key, value } of pairs.filter((pair) => !isMerge(pair))) {
       if (!isScalar(key)) {
         // A template's `{{ … }}` parses as a mapping whose key is a mapping.
-        this.entries.push(entryAt({ file, line }, path, "{{ … }}"));
+        entries.push(entryAt({ file, line }, path, "{{ … }}"));
         continue;
       }
       const inner = [...path, restore(String(key.source))];
       const place = { file, line: lineAt(key.range?.[0]) };
       const last = lastKeys.get(key.source) ?? key;
-      if (last === key || !isMap(value)) this.#add(value, inner, place.line, depth);
-      else this.entries.push({ ...entryAt(place, inner, null), replacedAt: lineAt(last.range?.[0]) });
+      if (last === key || !isMap(value)) add(value, inner, place.line, depth);
+      else entries.push({ ...entryAt(place, inner, null), replacedAt: lineAt(last.range?.[0]) });
     }
   }
 }

@@ -17,7 +17,7 @@ import { exitCode } from "../../../runner/terminal/exit-code.ts";
 import type { Io } from "../../../runner/terminal/io.ts";
 import { scenarioName } from "../../../scenario/scenario-name.ts";
 import { clusterInFull, clusterSummary } from "../cluster-report/terminal.ts";
-import { ObservationError, type ObservedCluster } from "../cockroach/cluster.ts";
+import { asUserError, type ObservedCluster } from "../cockroach/cluster.ts";
 import { ClusterObserver, heardInfo } from "../cockroach/observer.ts";
 import { scenarioText } from "../cockroach/scenario.ts";
 import { RecordedTrace } from "./recorded-trace.ts";
@@ -47,7 +47,7 @@ export async function runTap(request: TapRequest, io: Io): Promise<number> {
   if (out !== null) checkFolder(out, force, io);
 
   const recorder = new TapRecorder(json ? io.out : null);
-  const pauses = new WatchedPauses();
+  const stopWatching = watchPauses();
   let problem: string | null = null;
   // Listening ends after the given time, at an interruption, or when printing fails.
   const end = Promise.withResolvers<void>();
@@ -68,44 +68,35 @@ export async function runTap(request: TapRequest, io: Io): Promise<number> {
     },
   });
   await Promise.race([end.promise, aborted(io.interrupted, tap)]).finally(() => tap.close());
-  pauses.stop();
+  const warning = stopWatching();
   if (recorder.count === 0) throw new UserError(`${address}: heard nothing (${problem ?? "the node has no infos"})`);
 
   const cluster = recorder.observer.cluster();
   if (!json) io.out(clusterSummary(cluster) + recorder.delayText());
-  if (pauses.warning !== "") io.err(`${pauses.warning}\n`);
-  if (out !== null) writeTapped({ out, address, cluster, trace: recorder.trace, warning: pauses.warning }, io);
+  if (warning !== "") io.err(`${warning}\n`);
+  if (out !== null) writeTapped({ out, address, cluster, trace: recorder.trace, warning }, io);
   return exitCode.ok;
 }
 
 /**
  * Detects when the process does not read for a while, because it or the machine is busy, or the reader of its output is
  * slow. The tapped node then buffers some 90 kB, and beyond that keeps only the last version of each info.
+ * The function that stops watching says what may be missing; nothing if there was no such pause.
  */
-class WatchedPauses {
-  readonly #timer: NodeJS.Timeout;
-  #last = performance.now();
-  #longest = 0;
-
-  constructor() {
-    this.#timer = setInterval(() => {
-      const now = performance.now();
-      const pause = now - this.#last - interval;
-      this.#last = now;
-      if (pause > tolerated) this.#longest = Math.max(this.#longest, pause);
-    }, interval);
-  }
-
-  /** What may be missing; empty if there was no such pause. */
-  get warning(): string {
-    if (this.#longest === 0) return "";
-    const seconds = (this.#longest / 1000).toFixed(1);
+function watchPauses(): () => string {
+  let last = performance.now();
+  let longest = 0;
+  const timer = setInterval(() => {
+    const now = performance.now();
+    longest = Math.max(longest, now - last - interval);
+    last = now;
+  }, interval);
+  return () => {
+    clearInterval(timer);
+    if (longest <= tolerated) return "";
+    const seconds = (longest / 1000).toFixed(1);
     return `nothing was read for ${seconds} s: updates that were replaced meanwhile may be missing`;
-  }
-
-  stop(): void {
-    clearInterval(this.#timer);
-  }
+  };
 }
 
 /** Milliseconds. */
@@ -138,12 +129,13 @@ interface Tapped {
  * Writes a scenario of the cluster, the recording of what it published, and all that is known of it. Throws
  * `UserError`.
  */
-function writeTapped(tapped: Tapped, io: Io): void {
-  const { out, cluster, trace, warning } = tapped;
+function writeTapped({ out, address, cluster, trace, warning }: Tapped, io: Io): void {
+  const about = { name: scenarioName(resolve(out)), source: `the gossip of ${address}`, rtt: null };
+  const scenario = asUserError(address, () => scenarioText(cluster, about));
   const { text, leftOut } = trace.csv(cluster);
   const notes = [...(warning === "" ? [] : [warning]), ...leftOut.map((what) => `not in trace.csv: ${what}`)];
   const files: Record<keyof typeof kinds, string> = {
-    [scenarioFile]: `${scenario(tapped)}\n${replayHint(trace.duration)}${notes.map((note) => `# ${note}\n`).join("")}`,
+    [scenarioFile]: `${scenario}\n${replayHint(trace.duration)}${notes.map((note) => `# ${note}\n`).join("")}`,
     "trace.csv": text,
     "summary.txt": `${clusterInFull(cluster)}${notes.map((note) => `\n${note}\n`).join("")}`,
   };
@@ -154,15 +146,6 @@ function writeTapped(tapped: Tapped, io: Io): void {
   const run = shellCommand(["npx", "gossipsim", "run", join(out, scenarioFile)]);
   const paths = Object.keys(files).map((name) => join(out, name));
   io.err(`\nwrote ${paths.join(", ")}; run the scenario with: ${run}\n`);
-}
-
-function scenario({ out, address, cluster }: Tapped): string {
-  try {
-    return scenarioText(cluster, { name: scenarioName(resolve(out)), source: `the gossip of ${address}`, rtt: null });
-  } catch (error) {
-    if (error instanceof ObservationError) throw new UserError(`${address}: ${error.message}`);
-    throw error;
-  }
 }
 
 /** Once the recording is over nobody publishes the sentinel, and nodes without it look for peers. */
