@@ -82,14 +82,12 @@ class ProgramThread {
   }
 }
 
-function performInThread<Value>(order: ProgramOrder, onProgress?: OnProgress): Promise<Value> {
-  const thread = new ProgramThread(order, onProgress);
-  return thread.answer<Value>().finally(() => thread.close());
-}
-
 /** A strict scenario runs twice, and the second run fails at the first bytes that differ. */
 export async function performProgramTask(task: WorkerTask, onProgress: OnProgress): Promise<unknown> {
-  const perform = (order: ProgramOrder) => performInThread<ProgramTaskResult>(order, onProgress);
+  const perform = (order: ProgramOrder) => {
+    const thread = new ProgramThread(order, onProgress);
+    return thread.answer<ProgramTaskResult>().finally(() => thread.close());
+  };
   const { result, checksums } = await perform({ task });
   if ("isStrict" in task.job.scenario.protocol) await perform({ task, expected: checksums });
   return result;

@@ -1,3 +1,4 @@
+import { orNull } from "../../kernel/or-null.ts";
 import { UserError } from "../../kernel/user-error.ts";
 
 /** Cloning an error would lose its name and its own fields, such as `code`. */
@@ -32,10 +33,5 @@ export function receivedError({ kind, message, name, stack, fields, cause }: Sen
 }
 
 function isCloneable(value: unknown): boolean {
-  try {
-    structuredClone(value);
-    return true;
-  } catch {
-    return false;
-  }
+  return orNull(() => structuredClone({ value })) !== null;
 }
