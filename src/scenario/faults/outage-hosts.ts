@@ -63,7 +63,7 @@ export function nodesOfHosts(cells: readonly string[], names: NodeNames): Hosts 
 }
 
 /** Each spelling of a host, with its node or with what is wrong. */
-export type Hosts = ReadonlyMap<string, number | string>;
+type Hosts = ReadonlyMap<string, number | string>;
 
 /** Finds the nodes of a host, an id or a name, or says what is wrong. */
 export function nodeFinder(hosts: Hosts, names: NodeNames): (text: string) => readonly number[] | string {

@@ -9,7 +9,7 @@ import { cellText, failAt, type TableRow } from "../table/rows.ts";
 import { TimeReader } from "../table/times.ts";
 import { show } from "../written.ts";
 import { maxTimes, outageKinds } from "./fault-fields.ts";
-import { type Hosts, namesInCell, nodeFinder, nodesOfHosts } from "./outage-hosts.ts";
+import { namesInCell, nodeFinder, nodesOfHosts } from "./outage-hosts.ts";
 import { type StateColumn, stateColumn } from "./outage-states.ts";
 import type { Fault } from "./settings.ts";
 
@@ -49,10 +49,9 @@ export function parseOutages(source: ScenarioFile, options: OutageOptions): Faul
   if (hosts.size > 0) table.note(`hosts are given to nodes: ${some}`);
   const [doubtful] = [...hosts.keys()].filter((host) => /^\p{Ll}+(?: \p{Ll}+)+$|,/u.test(host));
   if (doubtful) table.note(`${show(doubtful)} is taken for one host; semicolons would separate several`);
+  const all = readOutages(rows, { table, times, find: nodeFinder(hosts, options.names), by: options.by });
   // The order of rows must not affect the run.
-  const all = new OutageReader(table, times, hosts, options)
-    .read(rows)
-    .sort((a, b) => a.at - b.at || (a.nodes[0] ?? 0) - (b.nodes[0] ?? 0) || a.lasts - b.lasts || 0);
+  all.sort((a, b) => a.at - b.at || (a.nodes[0] ?? 0) - (b.nodes[0] ?? 0) || a.lasts - b.lasts || 0);
   const lasting = all.filter(({ lasts }) => lasts > 0);
   const [first = fail("expected an outage longer than 0 s, found none")] = lasting;
   const origin = times.isDated ? first.at : 0;
@@ -180,138 +179,121 @@ const tableKind: TableKind<Column> = {
   numbers: ["start", "end", "duration"],
 };
 
+/** What the rows are read with. */
+interface OutageSheet {
+  readonly table: HeadedTable<Column>;
+  readonly times: TimeReader<Column>;
+  readonly find: ReturnType<typeof nodeFinder>;
+  readonly by: OutageKind;
+}
+
 /** Reads outages at the table's own times. */
-class OutageReader {
-  readonly #table: HeadedTable<Column>;
-  readonly #times: TimeReader<Column>;
-  readonly #nodes: (row: TableRow) => readonly number[];
-  readonly #by: OutageKind;
-
-  constructor(table: HeadedTable<Column>, times: TimeReader<Column>, hosts: Hosts, { names, by }: OutageOptions) {
-    this.#table = table;
-    this.#times = times;
-    this.#by = by;
-    const find = nodeFinder(hosts, names);
-    this.#nodes = (row) => {
-      const found = find(
-        table.text(row, "node") || this.#fail(row, "node", "a node id, or the name of a group or site"),
-      );
-      return typeof found === "string" ? failAt(row, table.index("node"), found) : found;
-    };
-  }
-
-  read(rows: readonly TableRow[]): Outage[] {
-    const table = this.#table;
-    const ends = (["end", "duration"] as const).filter((column) => table.index(column) >= 0);
-    // A column called "up" may hold ends or states.
-    const candidates = [...table.ignored(), table.index("kind"), table.index("end")];
-    const state = stateColumn(table.header, rows, candidates, ends.length > 0);
-    const downs = rows.filter((row) => state?.isDown(row) ?? true);
-    // Without ends, no node comes back. That is only believable if no other column could have held them.
-    const other = table.ignored().find((index) => index !== state?.index);
-    if (ends.length === 0 && downs.length === rows.length && other !== undefined)
-      failAt(
-        table.header,
-        other,
-        'expected a column "end" or "duration", left empty where a node stays down, or rows that say down and up; "columns" names other headings',
-      );
-    if (state === undefined) return this.#intervals(rows);
-    const hasEnd = (row: TableRow) => ends.some((end) => table.index(end) !== state.index && this.#times.has(row, end));
-    const isList = rows.some(hasEnd) && (ends.includes("end") || /start/i.test(table.heading("start")));
-    if (!isList) return this.#betweenEvents(rows, state);
-    // In a list of outages with their present state, "down" only marks those that have not ended.
-    if (!downs.some(hasEnd)) return this.#intervals(rows);
-    table.use(state.index);
-    table.note(`${rows.length - downs.length} of ${rows.length} rows say that a node is up: left out`);
-    return this.#intervals(downs);
-  }
-
-  /** An outage lasts from a down to the node's next up. Monitors repeat a state at each poll, and round durations. */
-  #betweenEvents(rows: readonly TableRow[], state: StateColumn): Outage[] {
-    this.#table.use(state.index);
-    if (this.#table.index("duration") >= 0)
-      this.#table.note(`an outage ends with the next up; its duration counts only without one`);
-    const events = rows.map((row) => ({ row, at: this.#times.moment(row, "start") }));
-    // Events of the same time keep their order, also in a log with the newest first.
-    if (events.every(({ at }, index) => at <= (events[index - 1]?.at ?? at)) && events[0]?.at !== events.at(-1)?.at)
-      events.reverse();
-    const ended: Outage[] = [];
-    const open = new Map<string, Outage>();
-    for (const { row, at } of events.sort((a, b) => a.at - b.at)) {
-      const nodes = this.#nodes(row);
-      const key = nodes.join();
-      const outage = open.get(key);
-      if (state.isDown(row)) {
-        if (outage?.lasts === never) continue;
-        if (outage !== undefined) ended.push(outage);
-        const lasts = (this.#times.has(row, "duration") && this.#times.span(row, "duration").length) || never;
-        open.set(key, { nodes, at, lasts, kind: kindCalled(cellText(row, state.index)) ?? this.#kind(row) });
-      } else if (outage === undefined) {
-        this.#table.note(`an up that follows no down does nothing, as in line ${row.line}`, "idle up");
-      } else {
-        ended.push({ ...outage, lasts: at - outage.at });
-        open.delete(key);
-      }
-    }
-    return [...ended, ...open.values()];
-  }
-
-  /** An alert has a row without an end when it fires, and another with the same start when it is resolved. */
-  #intervals(rows: readonly TableRow[]): Outage[] {
-    const all = rows.map((row) => {
-      const at = this.#times.moment(row, "start");
-      return { nodes: this.#nodes(row), kind: this.#kind(row), at, lasts: this.#downtime(row, at) };
-    });
-    const idOf = ({ nodes, kind, at }: Outage) => `${nodes} ${kind} ${at}`;
-    const resolved = new Set(all.filter(({ lasts }) => lasts !== never).map(idOf));
-    return all.filter((outage) => outage.lasts !== never || !resolved.has(idOf(outage)));
-  }
-
-  #downtime(row: TableRow, at: Time): Duration {
-    const times = this.#times;
-    if (!times.has(row, "end")) return times.has(row, "duration") ? times.span(row, "duration").length : never;
-    const lasts = times.moment(row, "end") - at;
-    if (lasts < 0) this.#fail(row, "end", "a time after the start");
-    if (times.has(row, "duration")) this.#checkDuration(row, lasts);
-    return lasts;
-  }
-
-  /** A duration that contradicts its start and end shows that a column was misread, or that a clock changed. */
-  #checkDuration(row: TableRow, lasts: Duration): void {
-    const heading = show(this.#table.heading("duration"));
-    if (this.#times.lacksUnit(row, "duration")) {
-      this.#table.note(`${heading} has no unit, so start and end count`);
-      return;
-    }
-    const { length, unit } = this.#times.span(row, "duration");
-    const error = Math.abs(length - lasts);
-    if (error < second) return;
-    // The timestamps may be the ones that were rounded.
-    const step = this.#times.isDated && lasts % minute === 0 ? minute : second;
-    if (error > Math.max(unit, step))
-      this.#fail(row, "duration", `${formatDuration(lasts)}, the time from start to end`);
-    this.#table.note(`${heading} differs by rounding, so start and end count`);
-  }
-
-  #kind(row: TableRow): OutageKind {
-    const text = this.#table.text(row, "kind");
-    const by = this.#by;
-    const kind = text === "" ? by : kindCalled(text);
-    if (kind !== undefined) return kind;
-    const heading = this.#table.heading("kind");
-    const meant = /^(?:kind|by)$/i.test(heading) && nearestName(text, outageKinds, mayBeSlip);
-    if (meant)
-      failAt(row, this.#table.index("kind"), `no kind of outage is called ${show(text)}; did you mean "${meant}"?`);
-    this.#table.note(
-      `words such as ${show(text)} under ${show(heading)} count as ${by}; "by" chooses another kind`,
-      "kind",
+function readOutages(rows: readonly TableRow[], sheet: OutageSheet): Outage[] {
+  const { table, times } = sheet;
+  const ends = (["end", "duration"] as const).filter((column) => table.index(column) >= 0);
+  // A column called "up" may hold ends or states.
+  const candidates = [...table.ignored(), table.index("kind"), table.index("end")];
+  const state = stateColumn(table.header, rows, candidates, ends.length > 0);
+  const downs = rows.filter((row) => state?.isDown(row) ?? true);
+  // Without ends, no node comes back. That is only believable if no other column could have held them.
+  const other = table.ignored().find((index) => index !== state?.index);
+  if (ends.length === 0 && downs.length === rows.length && other !== undefined)
+    failAt(
+      table.header,
+      other,
+      'expected a column "end" or "duration", left empty where a node stays down, or rows that say down and up; "columns" names other headings',
     );
-    return by;
-  }
+  if (state === undefined) return intervals(rows, sheet);
+  const hasEnd = (row: TableRow) => ends.some((end) => table.index(end) !== state.index && times.has(row, end));
+  const isList = rows.some(hasEnd) && (ends.includes("end") || /start/i.test(table.heading("start")));
+  if (!isList) return betweenEvents(rows, state, sheet);
+  // In a list of outages with their present state, "down" only marks those that have not ended.
+  if (!downs.some(hasEnd)) return intervals(rows, sheet);
+  table.use(state.index);
+  table.note(`${rows.length - downs.length} of ${rows.length} rows say that a node is up: left out`);
+  return intervals(downs, sheet);
+}
 
-  #fail(row: TableRow, column: Column, expected: string): never {
-    return failAt(row, this.#table.index(column), `expected ${expected}, found ${show(this.#table.text(row, column))}`);
+/** An outage lasts from a down to the node's next up. Monitors repeat a state at each poll, and round durations. */
+function betweenEvents(rows: readonly TableRow[], state: StateColumn, sheet: OutageSheet): Outage[] {
+  const { table, times } = sheet;
+  table.use(state.index);
+  if (table.index("duration") >= 0) table.note(`an outage ends with the next up; its duration counts only without one`);
+  const events = rows.map((row) => ({ row, at: times.moment(row, "start") }));
+  // Events of the same time keep their order, also in a log with the newest first.
+  if (events.every(({ at }, index) => at <= (events[index - 1]?.at ?? at)) && events[0]?.at !== events.at(-1)?.at)
+    events.reverse();
+  const ended: Outage[] = [];
+  const open = new Map<string, Outage>();
+  for (const { row, at } of events.sort((a, b) => a.at - b.at)) {
+    const nodes = nodesIn(row, sheet);
+    const key = nodes.join();
+    const outage = open.get(key);
+    if (state.isDown(row)) {
+      if (outage?.lasts === never) continue;
+      if (outage !== undefined) ended.push(outage);
+      const lasts = (times.has(row, "duration") && times.span(row, "duration").length) || never;
+      open.set(key, { nodes, at, lasts, kind: kindCalled(cellText(row, state.index)) ?? kindIn(row, sheet) });
+    } else if (outage === undefined) {
+      table.note(`an up that follows no down does nothing, as in line ${row.line}`, "idle up");
+    } else {
+      ended.push({ ...outage, lasts: at - outage.at });
+      open.delete(key);
+    }
   }
+  return [...ended, ...open.values()];
+}
+
+/** An alert has a row without an end when it fires, and another with the same start when it is resolved. */
+function intervals(rows: readonly TableRow[], sheet: OutageSheet): Outage[] {
+  const all = rows.map((row) => {
+    const at = sheet.times.moment(row, "start");
+    return { nodes: nodesIn(row, sheet), kind: kindIn(row, sheet), at, lasts: downtime(row, at, sheet) };
+  });
+  const idOf = ({ nodes, kind, at }: Outage) => `${nodes} ${kind} ${at}`;
+  const resolved = new Set(all.filter(({ lasts }) => lasts !== never).map(idOf));
+  return all.filter((outage) => outage.lasts !== never || !resolved.has(idOf(outage)));
+}
+
+function downtime(row: TableRow, at: Time, { table, times }: OutageSheet): Duration {
+  if (!times.has(row, "end")) return times.has(row, "duration") ? times.span(row, "duration").length : never;
+  const lasts = times.moment(row, "end") - at;
+  if (lasts < 0) table.refuse(row, "end", "a time after the start");
+  if (times.has(row, "duration")) checkDuration(row, lasts, table, times);
+  return lasts;
+}
+
+/** A duration that contradicts its start and end shows that a column was misread, or that a clock changed. */
+function checkDuration(row: TableRow, lasts: Duration, table: HeadedTable<Column>, times: TimeReader<Column>): void {
+  const heading = show(table.heading("duration"));
+  if (times.lacksUnit(row, "duration")) {
+    table.note(`${heading} has no unit, so start and end count`);
+    return;
+  }
+  const { length, unit } = times.span(row, "duration");
+  const error = Math.abs(length - lasts);
+  if (error < second) return;
+  // The timestamps may be the ones that were rounded.
+  const step = times.isDated && lasts % minute === 0 ? minute : second;
+  if (error > Math.max(unit, step))
+    table.refuse(row, "duration", `${formatDuration(lasts)}, the time from start to end`);
+  table.note(`${heading} differs by rounding, so start and end count`);
+}
+
+function kindIn(row: TableRow, { table, by }: OutageSheet): OutageKind {
+  const text = table.text(row, "kind");
+  const kind = text === "" ? by : kindCalled(text);
+  if (kind !== undefined) return kind;
+  const heading = table.heading("kind");
+  const meant = /^(?:kind|by)$/i.test(heading) && nearestName(text, outageKinds, mayBeSlip);
+  if (meant) failAt(row, table.index("kind"), `no kind of outage is called ${show(text)}; did you mean "${meant}"?`);
+  table.note(`words such as ${show(text)} under ${show(heading)} count as ${by}; "by" chooses another kind`, "kind");
+  return by;
+}
+
+function nodesIn(row: TableRow, { table, find }: OutageSheet): readonly number[] {
+  const found = find(table.text(row, "node") || table.refuse(row, "node", "a node id, or the name of a group or site"));
+  return typeof found === "string" ? failAt(row, table.index("node"), found) : found;
 }
 
 function kindCalled(text: string): OutageKind | undefined {

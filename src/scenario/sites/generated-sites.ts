@@ -38,11 +38,8 @@ export function generatedSites(declared: DeclaredGenerated, problems: Problems):
   const latencies = random.fork("latency");
   const links = bundles.flatMap(({ pairs, latency, rate }) =>
     pairs.flatMap(([from, to]): Link[] => {
-      const link = { latency: drawn(latency, latencies), rate };
-      return [
-        { from, to, ...link },
-        { from: to, to: from, ...link },
-      ];
+      const link = { from, to, latency: drawn(latency, latencies), rate };
+      return [link, { ...link, from: to, to: from }];
     }),
   );
   return {
@@ -68,7 +65,7 @@ function bundlesOf(declared: DeclaredGenerated, random: Random, problems: Proble
   if ("regions" in generate) {
     const { regions } = generate;
     const members = regionsOf(count, regions.count);
-    const inside = members.flatMap(({ first, size }) => shifted(fullMesh(size), first));
+    const inside = members.flatMap(({ first, size }) => fullMesh(size).map(([a, b]): Edge => [first + a, first + b]));
     const between = fullMesh(regions.count).map(
       ([a, b]): Edge => [assertDefined(members[a]).first, assertDefined(members[b]).first],
     );
@@ -115,10 +112,6 @@ function regionsOf(count: number, regions: number): { readonly first: number; re
   });
 }
 
-function shifted(pairs: readonly Edge[], by: number): Edge[] {
-  return pairs.map(([from, to]) => [from + by, to + by]);
-}
-
 function drawn(latency: DeclaredLatency, random: Random): Duration {
   if (typeof latency === "number") return latency;
   return Math.round(latency.from + random.uniform() * (latency.to - latency.from));
@@ -156,10 +149,11 @@ function checkShape({ generate, count, latency, seed }: DeclaredGenerated, probl
 }
 
 function checkDegree(generate: Drawn, count: number, add: (field: readonly string[], problem: string) => void): void {
+  const most = `a site can have ${count - 1} links to others of ${count} sites`;
   if ("random-regular" in generate) {
     const degree = generate["random-regular"];
     const field = ["generate", "random-regular"];
-    if (degree >= count) add(field, `a site can have ${count - 1} links to others of ${count} sites, found ${degree}`);
+    if (degree >= count) add(field, `${most}, found ${degree}`);
     else if ((degree * count) % 2 === 1) {
       add(field, `${count} sites with ${degree} links each have an odd number of ends, and each link has two`);
     } else if (degree === 1 && count > 2) {
@@ -167,12 +161,7 @@ function checkDegree(generate: Drawn, count: number, add: (field: readonly strin
     }
   } else if ("barabasi-albert" in generate) {
     const links = generate["barabasi-albert"];
-    if (links >= count) {
-      add(
-        ["generate", "barabasi-albert"],
-        `a site can have ${count - 1} links to others of ${count} sites, found ${links}`,
-      );
-    }
+    if (links >= count) add(["generate", "barabasi-albert"], `${most}, found ${links}`);
   } else if ("watts-strogatz" in generate) {
     const { neighbours } = generate["watts-strogatz"];
     const field = ["generate", "watts-strogatz", "neighbours"];

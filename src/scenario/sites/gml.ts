@@ -1,5 +1,5 @@
 import { refuseBinary } from "../document.ts";
-import { ScenarioError, type SourcePosition } from "../scenario-error.ts";
+import { positionInText, ScenarioError } from "../scenario-error.ts";
 import { show } from "../written.ts";
 import { joinElements, type WrittenElement, type WrittenGraph } from "./written-graph.ts";
 
@@ -10,25 +10,22 @@ import { joinElements, type WrittenElement, type WrittenGraph } from "./written-
  */
 export function parseGml(file: string, text: string): WrittenGraph {
   refuseBinary(text, (line, column) => ({ file, line, column }));
-  const placeAt = (offset: number): SourcePosition => {
-    const before = text.slice(0, offset);
-    return { file, line: before.split("\n").length, column: offset - before.lastIndexOf("\n") };
-  };
+  const placeAt = (offset: number) => positionInText(file, text, offset);
   const fail = (offset: number, problem: string): never => {
     throw new ScenarioError(placeAt(offset), problem);
   };
   const all = entriesIn(text, (offset, problem) => fail(offset, `not valid GML: ${problem}`));
   const [graph = fail(0, "expected GML with a graph, found none"), second] = listsOf(all, "graph");
   if (second !== undefined) fail(second.at, "expected one graph, found a second");
-  const elementOf = ({ entries, at }: List): WrittenElement => ({
+  const elementOf = ({ value: entries, at }: List): WrittenElement => ({
     attributes: new Map(entries.flatMap(({ key, value }) => (typeof value === "string" ? [[key, value]] : []))),
     placeOf: (attribute) => placeAt(entries.find(({ key }) => key === attribute)?.at ?? at),
   });
-  const nodes = listsOf(graph.entries, "node")
+  const nodes = listsOf(graph.value, "node")
     .map(elementOf)
     .map((node) => ({ ...node, id: node.attributes.get("id") }));
-  const directed = graph.entries.some(({ key, value }) => key === "directed" && value === "1");
-  const edges = listsOf(graph.entries, "edge").map((list) => {
+  const directed = graph.value.some(({ key, value }) => key === "directed" && value === "1");
+  const edges = listsOf(graph.value, "edge").map((list) => {
     const { attributes: all, placeOf } = elementOf(list);
     const attributes = new Map([...all].filter(([name]) => name !== "source" && name !== "target"));
     return { attributes, placeOf, source: all.get("source"), target: all.get("target"), directed };
@@ -43,15 +40,12 @@ interface Entry {
   readonly at: number;
 }
 
-interface List {
-  readonly entries: readonly Entry[];
-  readonly at: number;
+interface List extends Entry {
+  readonly value: readonly Entry[];
 }
 
 function listsOf(entries: readonly Entry[], name: string): List[] {
-  return entries.flatMap(({ key, value, at }) =>
-    key.toLowerCase() === name && typeof value !== "string" ? [{ entries: value, at }] : [],
-  );
+  return entries.filter((entry): entry is List => entry.key.toLowerCase() === name && typeof entry.value !== "string");
 }
 
 /** Nothing of a graph nests deeper. */

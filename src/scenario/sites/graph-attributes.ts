@@ -1,17 +1,16 @@
-import { type Duration, microsecond, millisecond, nanosecond, second } from "../../kernel/time.ts";
+import { type Duration, millisecond } from "../../kernel/time.ts";
 import { readLinkSpeed, readLoss, readSpeed, speedUnitIn } from "../network/link-speed.ts";
 import type { Mistake } from "../scenario-error.ts";
 import { directionIn, headingWords, timeUnitOf, unitIn, unitName } from "../table/headings.ts";
 import { show } from "../written.ts";
 import { maxLatency, readLatency } from "./latency-value.ts";
+import type { GraphNode } from "./settings.ts";
 import type { WrittenElement, WrittenGraph } from "./written-graph.ts";
 
 /** What `weight`, `distance` and `length` are, of which files do not say it. */
 export type WeightUnit = "ns" | "us" | "ms" | "s" | "km";
 
-export interface DescribedNode {
-  readonly id: string;
-  readonly label: string | undefined;
+export interface DescribedNode extends GraphNode {
   /** Degrees; undefined when the file gives none, or only one of the two. */
   readonly coordinates: { readonly latitude: number; readonly longitude: number } | undefined;
   /** What its hosts can send and receive, in bits per second. */
@@ -67,61 +66,49 @@ export function describeGraph(
     assumed: new Set(),
     mistakes,
   };
-  const readerOf = (element: WrittenElement, kind: string) => new Attributes(element, kind, shared);
   const weights = weightUnit ?? weightUnitOf(shared.units);
+  const timePerWeight = timeUnitOf(weights ?? "");
   const isDrawing = hasOnlyLayout(graph, weights, shared);
   const nodes = graph.nodes.map((node) => {
-    const read = readerOf(node, "nodes");
+    const read = new Attributes(node, shared);
     const coordinates = isDrawing ? undefined : coordinatesOf(read);
     const label = read.text("label", "name");
     const up = read.speed("hostbandwidthup", "bandwidthup");
     const down = read.speed("hostbandwidthdown", "bandwidthdown");
-    read.rest();
+    read.rest("nodes");
     return { id: node.id, label, coordinates, up, down };
   });
   let zeros = 0;
   const edges = graph.edges.map((edge) => {
-    const read = readerOf(edge, "edges");
-    const weight = weights === undefined ? undefined : read.number(...weightNames);
+    const read = new Attributes(edge, shared);
+    const { from, to, directed } = edge;
+    const weight = weights === undefined ? undefined : read.weight();
     const written = read.latency();
     if (weight !== undefined && written === undefined) {
       shared.read.add(`weights in ${weights}`);
       if (weights !== "km") shared.assumed.add(`weights read as one-way latencies (assumed) in ${weights}`);
     }
     // Where the distance can tell, 0 between two sites is no value.
-    const isUnknown =
-      written === 0 && edge.from !== edge.to && [edge.from, edge.to].every((end) => nodes[end]?.coordinates);
+    const isUnknown = written === 0 && from !== to && [from, to].every((end) => nodes[end]?.coordinates);
     if (isUnknown) zeros++;
-    const stated = isUnknown ? undefined : written;
-    const described = {
-      from: edge.from,
-      to: edge.to,
-      directed: edge.directed,
-      latency:
-        stated ??
-        (weight === undefined || weights === undefined || weights === "km"
-          ? undefined
-          : Math.round(weight * unitSizes[weights])),
-      length: weights === "km" ? weight : undefined,
-      rate: read.rate(),
-      loss: read.loss(),
-    };
-    read.rest();
-    return described;
+    const weighted =
+      weight === undefined || timePerWeight === undefined ? undefined : Math.round(weight * timePerWeight);
+    const latency = isUnknown ? weighted : (written ?? weighted);
+    const [rate, loss] = [read.rate(), read.loss()];
+    read.rest("edges");
+    return { from, to, directed, latency, length: weights === "km" ? weight : undefined, rate, loss };
   });
   const remarks = [...unread].map(([kind, names]) => {
-    const list = [...names].sort().join(", ");
-    return names.has("weight") || names.has("distance") || names.has("length")
-      ? `not read of ${kind}: ${list}; "weightUnit: km" reads weight, distance or length as kilometres, and "weightUnit: ms" as a latency`
-      : `not read of ${kind}: ${list}`;
+    const hint = '; "weightUnit: km" reads weight, distance or length as kilometres, and "weightUnit: ms" as a latency';
+    const hasWeights = names.has("weight") || names.has("distance") || names.has("length");
+    return `not read of ${kind}: ${[...names].sort().join(", ")}${hasWeights ? hint : ""}`;
   });
   if (zeros > 0)
     remarks.push(`${zeros} of ${edges.length} edges with a latency of 0: no value, so their lengths count`);
   if (shared.read.has(lossInPercent) && !shared.units.has("loss")) {
     remarks.push(`"loss" is taken for percent, as Mininet means it; "packet_loss" is a share of one`);
   }
-  const unreadOfEdges = unread.get("edges") ?? new Set();
-  const hasUnknownWeights = ["weight", "distance", "length", "dist"].some((name) => unreadOfEdges.has(name));
+  const hasUnknownWeights = weightNames.some((name) => unread.get("edges")?.has(name));
   return { nodes, edges, remarks, hasUnknownWeights, read: [...shared.read], assumed: [...shared.assumed] };
 }
 
@@ -145,7 +132,7 @@ function unitsIn(attributes: ReadonlyMap<string, string>): Map<string, string> {
 
 function weightUnitOf(units: ReadonlyMap<string, string>): WeightUnit | undefined {
   const size = timeUnitOf(units.get("weight") ?? "");
-  return (Object.keys(unitSizes) as (keyof typeof unitSizes)[]).find((unit) => unitSizes[unit] === size);
+  return (["ns", "us", "ms", "s"] as const).find((unit) => timeUnitOf(unit) === size);
 }
 
 /** Mininet's links have `bw`, and a `loss` in percent; no share of one that is 1 or more makes sense. */
@@ -158,24 +145,20 @@ function isMininet({ edges }: WrittenGraph): boolean {
 
 const lossInPercent = '"loss" in percent';
 
-const unitSizes = { ns: nanosecond, us: microsecond, ms: millisecond, s: second } as const;
-
 /** Attributes that do not describe the network. Other numeric ones that are not read get a remark. */
 const descriptive =
   /^(?:id|key|internal|hyperedge|doubled|asn|population|type|country|state|url|visited|x|y|z|color|size|geocode.*|link.*|date.*|source|target|directed|label.*|name|pos.*|graphics.*|ipaddress.*|citycode|countrycode)$/;
 
 class Attributes {
   readonly #element: WrittenElement;
-  readonly #kind: string;
   readonly #shared: Shared;
   readonly #units: ReadonlyMap<string, string>;
   /** By plain name: the name in the file, and the value. */
   readonly #values = new Map<string, readonly [name: string, text: string]>();
   readonly #read = new Set<string>();
 
-  constructor(element: WrittenElement, kind: string, shared: Shared) {
+  constructor(element: WrittenElement, shared: Shared) {
     this.#element = element;
-    this.#kind = kind;
     this.#shared = shared;
     this.#units = new Map([...shared.units, ...unitsIn(element.attributes)]);
     for (const [name, text] of element.attributes)
@@ -186,8 +169,8 @@ class Attributes {
     return this.#find(names)?.[1];
   }
 
-  number(...names: readonly string[]): number | undefined {
-    const found = this.#find(names);
+  weight(): number | undefined {
+    const found = this.#find(weightNames);
     if (found === undefined) return undefined;
     const value = numberIn(found[1]);
     return value >= 0 && value < 1e12 ? value : this.#wrong(found, "expected a number that is not negative");
@@ -230,23 +213,19 @@ class Attributes {
     if (found === undefined) return undefined;
     const [name, text] = found;
     const unit = this.#units.get(plainName(name)) ?? this.#units.get("loss");
-    const loss = readLoss(
-      text,
-      `${name} ${unit ?? ""}`,
-      unit === undefined && name === "loss" && this.#shared.isMininet,
-    );
+    const isPercent = unit === undefined && name === "loss" && this.#shared.isMininet;
+    const loss = readLoss(text, `${name} ${unit ?? ""}`, isPercent);
     if (loss === undefined) return this.#wrong(found, 'expected a share from 0 to 1, or a percentage such as "5 %"');
     this.#shared.read.add(`${show(name)} ${loss.reading}`);
     return loss.share;
   }
 
   rate(): number | undefined {
-    const text = (name: string) => this.text(name);
     const zoo = {
-      raw: text("linkspeedraw"),
-      speed: text("linkspeed"),
-      units: text("linkspeedunits"),
-      label: text("linklabel"),
+      raw: this.text("linkspeedraw"),
+      speed: this.text("linkspeed"),
+      units: this.text("linkspeedunits"),
+      label: this.text("linklabel"),
     };
     return readLinkSpeed(zoo) ?? this.speed("bandwidth", "capacity", "bw");
   }
@@ -268,10 +247,10 @@ class Attributes {
   }
 
   /** Tracks which attributes have not been read. */
-  rest(): void {
+  rest(kind: "nodes" | "edges"): void {
     for (const [plain, [name, text]] of this.#values) {
       if (this.#read.has(plain) || descriptive.test(plain) || !/^[+-]?\.?\d/.test(text)) continue;
-      this.#shared.unread.getOrInsert(this.#kind, new Set()).add(name);
+      this.#shared.unread.getOrInsert(kind, new Set()).add(name);
     }
   }
 
@@ -322,10 +301,10 @@ function coordinatesOf(node: Attributes): DescribedNode["coordinates"] {
 /** Whether the coordinates are not degrees, and no edge needs them. Some files keep positions in a drawing there. */
 function hasOnlyLayout({ nodes, edges }: WrittenGraph, weights: WeightUnit | undefined, shared: Shared): boolean {
   const trial: Shared = { ...shared, read: new Set(), mistakes: [] };
-  for (const node of nodes) coordinatesOf(new Attributes(node, "nodes", trial));
+  for (const node of nodes) coordinatesOf(new Attributes(node, trial));
   const hasLength = (edge: WrittenElement) => {
-    const read = new Attributes(edge, "edges", trial);
-    return (read.latency() ?? (weights && read.number(...weightNames))) !== undefined;
+    const read = new Attributes(edge, trial);
+    return (read.latency() ?? (weights && read.weight())) !== undefined;
   };
   return trial.mistakes.length > 0 && edges.length > 0 && edges.every(hasLength);
 }

@@ -25,19 +25,10 @@ export function latencyAlong(siteCount: number, links: readonly Link[], within: 
  * The parts in which every site can reach every other: the largest first, equal ones by their first site; sites in
  * ascending order.
  */
-export function partsOf(siteCount: number, links: readonly LinkEnds[]): number[][] {
-  const parts = stronglyConnectedComponents(graphOf(siteCount, links)).map((part) =>
-    part.map(Number).sort((a, b) => a - b),
-  );
-  return parts.sort((a, b) => b.length - a.length || assertDefined(a[0]) - assertDefined(b[0]));
-}
-
-/** The links by which reachability is determined. */
-type LinkEnds = Pick<Link, "from" | "to">;
-
-function graphOf(siteCount: number, links: readonly LinkEnds[]): DirectedGraph {
+export function partsOf(siteCount: number, links: readonly Pick<Link, "from" | "to">[]): number[][] {
   const graph = new DirectedGraph();
   for (let site = 0; site < siteCount; site++) graph.addNode(site);
   for (const { from, to } of links) graph.addDirectedEdge(from, to);
-  return graph;
+  const parts = stronglyConnectedComponents(graph).map((part) => part.map(Number).sort((a, b) => a - b));
+  return parts.sort((a, b) => b.length - a.length || assertDefined(a[0]) - assertDefined(b[0]));
 }

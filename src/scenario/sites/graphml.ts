@@ -1,6 +1,6 @@
 import { XMLParser, XMLValidator } from "fast-xml-parser";
 import { refuseBinary } from "../document.ts";
-import { readAll, ScenarioError, type SourcePosition } from "../scenario-error.ts";
+import { positionInText, readAll, ScenarioError, type SourcePosition } from "../scenario-error.ts";
 import { joinElements, type WrittenElement, type WrittenGraph } from "./written-graph.ts";
 
 /**
@@ -9,22 +9,19 @@ import { joinElements, type WrittenElement, type WrittenGraph } from "./written-
  */
 export function parseGraphml(file: string, text: string): WrittenGraph {
   const { roots, placeOf } = parseXml(file, text);
-  const graphml = roots.graphml?.[0];
-  if (graphml === undefined) {
-    const found = Object.keys(roots).find((name) => !name.startsWith("?"));
-    throw new ScenarioError(placeOf(undefined), `expected GraphML, whose outermost element is graphml, found ${found}`);
-  }
-  const [graph, second] = children(graphml, "graph");
-  if (graph === undefined) throw new ScenarioError(placeOf(graphml), "expected a graph, found none");
-  if (second !== undefined) throw new ScenarioError(placeOf(second), "expected one graph, found a second");
+  const fail = (element: Element | undefined, problem: string): never => {
+    throw new ScenarioError(placeOf(element), problem);
+  };
+  const found = Object.keys(roots).find((name) => !name.startsWith("?"));
+  const graphml =
+    roots.graphml?.[0] ?? fail(undefined, `expected GraphML, whose outermost element is graphml, found ${found}`);
+  const [graph = fail(graphml, "expected a graph, found none"), second] = children(graphml, "graph");
+  if (second !== undefined) fail(second, "expected one graph, found a second");
   const [hyperedge] = children(graph, "hyperedge");
-  if (hyperedge !== undefined) {
-    throw new ScenarioError(placeOf(hyperedge), "a hyperedge joins more than two nodes; write an edge for each pair");
-  }
+  if (hyperedge !== undefined) fail(hyperedge, "a hyperedge joins more than two nodes; write an edge for each pair");
   const elementOf = elementReader(children(graphml, "key"), placeOf);
   const nodes = readAll(children(graph, "node"), (node) => {
-    if (children(node, "graph").length > 0)
-      throw new ScenarioError(placeOf(node), "expected a node, found a graph inside it");
+    if (children(node, "graph").length > 0) fail(node, "expected a node, found a graph inside it");
     return { ...elementOf(node, "node"), id: attribute(node, "id") };
   });
   const byDefault = attribute(graph, "edgedefault") === "directed";
@@ -56,8 +53,7 @@ function parseXml(file: string, text: string): { roots: Record<string, readonly 
   const start = XMLParser.getMetaDataSymbol() as unknown as keyof Element;
   const placeOf: PlaceOf = (element) => {
     const at = (element?.[start] as { startIndex?: number } | undefined)?.startIndex ?? 0;
-    const before = text.slice(0, at);
-    return placeAt(before.split("\n").length, at - before.lastIndexOf("\n"));
+    return positionInText(file, text, at);
   };
   try {
     return { roots: parser.parse(text), placeOf };
@@ -84,24 +80,21 @@ type ElementOf = (element: Element, kind: "node" | "edge" | "graph") => WrittenE
 
 /** Names attributes as the file's keys do, and adds those that have a default. */
 function elementReader(keys: readonly Element[], placeOf: PlaceOf): ElementOf {
-  const nameOf = new Map<string, string>();
-  const defaults: { readonly kind: string; readonly name: string; readonly text: string }[] = [];
-  for (const key of keys) {
-    const id = attribute(key, "id") ?? "";
-    const name = attribute(key, "attr.name") ?? id;
-    nameOf.set(id, name);
+  const idOf = (key: Element) => attribute(key, "id") ?? "";
+  const nameOf = (key: Element) => attribute(key, "attr.name") ?? idOf(key);
+  const names = new Map(keys.map((key) => [idOf(key), nameOf(key)]));
+  const defaults = keys.flatMap((key) => {
     const [value] = children(key, "default");
-    if (value !== undefined) defaults.push({ kind: attribute(key, "for") ?? "all", name, text: textOf(value) });
-  }
+    return value === undefined ? [] : { kind: attribute(key, "for") ?? "all", name: nameOf(key), text: textOf(value) };
+  });
   return (element, kind) => {
     const data = new Map<string, Element>();
     for (const each of children(element, "data")) {
       const key = attribute(each, "key") ?? "";
-      data.set(nameOf.get(key) ?? key, each);
+      data.set(names.get(key) ?? key, each);
     }
-    const attributes = new Map(
-      defaults.flatMap((each) => (each.kind === kind || each.kind === "all" ? [[each.name, each.text]] : [])),
-    );
+    const usual = defaults.filter((each) => each.kind === kind || each.kind === "all");
+    const attributes = new Map(usual.map(({ name, text }) => [name, text]));
     for (const [name, each] of data) attributes.set(name, textOf(each));
     return { attributes, placeOf: (name) => placeOf((name === undefined ? undefined : data.get(name)) ?? element) };
   };

@@ -2,7 +2,7 @@ import { type Duration, microsecond, second } from "../../kernel/time.ts";
 import { formatDuration, formatPercent } from "../../kernel/units.ts";
 import { timeUnitOf } from "../table/headings.ts";
 import { show } from "../written.ts";
-import type { SiteLimit } from "./settings.ts";
+import type { SiteLimit, Sites } from "./settings.ts";
 
 /**
  * Nanoseconds of a measured latency in plain notation: `12.5`, `12 ms`; `unit` is that of a bare number. Null for what
@@ -27,11 +27,7 @@ export function propagationDelay(metres: number, speed: number, min: Duration): 
   return Math.max(min, microsecond, Math.round((metres / speed) * (second / microsecond)) * microsecond);
 }
 
-/** Sites with one-way latencies, row-major. */
-interface Latencies {
-  readonly names: readonly string[];
-  readonly latency: readonly Duration[];
-}
+type Latencies = Pick<Sites, "names" | "latency">;
 
 interface Extreme {
   readonly roundTrip: Duration;
@@ -65,22 +61,24 @@ export function formatLatencies(sites: Latencies): string {
   return length === 1 ? `1 site (${names})` : `${length} sites (${names}); ${range}`;
 }
 
-/** Round trips that no network has, which mostly come from a wrong unit. */
-export function implausibleLatencies(sites: Latencies, file: "table" | "graph"): string[] {
+/** Warnings about values that no network has, which mostly come from a wrong unit. */
+export function implausibleValues(sites: Latencies, limits: readonly SiteLimit[], file: "table" | "graph"): string[] {
   const [least, most] = extremesOf(sites);
   const odd = [
     ...(least !== undefined && least.roundTrip < microsecond ? [least] : []),
     ...(most !== undefined && most.roundTrip > 10 * second ? [most] : []),
   ];
-  return odd.map(({ roundTrip, between }) =>
+  const advice =
     file === "table"
-      ? `a round trip of ${formatDuration(roundTrip)} between ${between} is implausible; is the unit right? "unit: us" (or ns, ms, s) states it`
-      : `a round trip of ${formatDuration(roundTrip)} between ${between} is implausible; is the unit right? A value such as "5 us" states it, or the attribute "delay_unit" of the graph`,
-  );
+      ? '"unit: us" (or ns, ms, s) states it'
+      : 'A value such as "5 us" states it, or the attribute "delay_unit" of the graph';
+  const warningOf = ({ roundTrip, between }: Extreme) =>
+    `a round trip of ${formatDuration(roundTrip)} between ${between} is implausible; is the unit right? ${advice}`;
+  return [...odd.map(warningOf), ...implausibleLoss(limits, sites.names)];
 }
 
 /** A link that loses half of its packets carries no TCP connection; mostly a percentage was written as a share. */
-export function implausibleLoss(limits: readonly SiteLimit[], names: readonly string[]): string[] {
+function implausibleLoss(limits: readonly SiteLimit[], names: readonly string[]): string[] {
   const losses = limits.map((limit) => ({ ...limit, loss: limit.loss ?? 0 }));
   const [worst] = losses.filter(({ loss }) => loss >= 0.5).sort((a, b) => b.loss - a.loss);
   if (worst === undefined) return [];

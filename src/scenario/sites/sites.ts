@@ -7,7 +7,7 @@ import type { Problems } from "../problems.ts";
 import { ScenarioError } from "../scenario-error.ts";
 import { show } from "../written.ts";
 import { generatedSites } from "./generated-sites.ts";
-import { graphFileSites } from "./graph-file-sites.ts";
+import { graphSites, parseGraphFile } from "./graph-file-sites.ts";
 import { maxSites } from "./graph-sites.ts";
 import { parseLatencyTable } from "./latency-table.ts";
 import type { DeclaredSites } from "./schema.ts";
@@ -20,8 +20,7 @@ const path = ["network", "sites"];
 export function resolveSites(declared: DeclaredSites, readFileAt: ReadFileAt, problems: Problems): Sites {
   const sites = sitesOf(declared, readFileAt, problems);
   const source = (["rtt", "table"] as const).find((key) => key in declared) ?? "names";
-  const namePath = [...path, source];
-  for (const name of sites.names) checkName(name, namePath, problems);
+  for (const name of sites.names) checkName(name, [...path, source], problems);
   problems.throwIfAny();
   return sites;
 }
@@ -30,7 +29,7 @@ function sitesOf(declared: DeclaredSites, readFileAt: ReadFileAt, problems: Prob
   if ("generate" in declared) return { ...generatedSites(declared, problems), naming: "invented" };
   if ("graphml" in declared) {
     const source = readFileAt([...path, "graphml"]);
-    return fromFile(source, graphFileSites(source.file, source.text, declared));
+    return fromFile(source, graphSites(source.file, parseGraphFile(source.file, source.text), declared));
   }
   if ("graph" in declared) {
     const graph = readGraphAt(path, "graph", declared, undefined, readFileAt, problems);

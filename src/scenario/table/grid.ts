@@ -117,6 +117,12 @@ export function hasRowNumbers({ header, body }: Grid): boolean {
   return isCalled && body.every((row) => isWholeNumber(cellText(row, 0)));
 }
 
+/** The indices of all columns but the row numbers and those in `except`. */
+export function otherColumns(grid: Grid, ...except: readonly (number | undefined)[]): number[] {
+  const all = Array.from({ length: grid.header?.fields.length ?? widthOf(grid.body) }, (_, index) => index);
+  return all.slice(Number(hasRowNumbers(grid))).filter((index) => !except.includes(index));
+}
+
 /** Throws `ScenarioError` for `a,b,30,5` below three names: a decimal comma that lacks its quotation marks. */
 export function checkWidths({ header, body, separator }: Grid): void {
   const long = header && body.find((row) => isFigure(cellText(row, header.fields.length)));

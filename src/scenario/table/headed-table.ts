@@ -79,13 +79,14 @@ export class HeadedTable<Column extends string> {
         failAt(this.header, 0, `no column is called ${show(name)}${suggestion(name, headings)}`);
     }
     this.#findColumns(headings);
+    this.#checkMissing(headings);
     this.#isPadded = body.length > 1 && body.every(({ fields }) => fields.length > this.header.fields.length);
     const [next] = body;
     this.#units = next !== undefined && isUnitRow(next) ? next : undefined;
     this.#numbers = new NumberReader({
       separator: this.#separator,
       stated: statedMark(source.text),
-      cells: () => this.#numberCells(),
+      cells: () => this.rows().flatMap((row) => (kind.numbers ?? []).map((column) => this.text(row, column))),
       setting: (mark) => `"# decimal: ${mark}" above the table`,
     });
   }
@@ -138,6 +139,11 @@ export class HeadedTable<Column extends string> {
     return this.#numbers.read(row, this.index(column), isWhole);
   }
 
+  /** Throws at a cell, and quotes it. */
+  refuse(row: TableRow, column: Column, expected: string): never {
+    return failAt(row, this.index(column), `expected ${expected}, found ${show(this.text(row, column))}`);
+  }
+
   /** The indices of the named columns that nothing reads. */
   ignored(): number[] {
     const fields = this.header.fields.slice(0, maxColumns);
@@ -167,9 +173,8 @@ export class HeadedTable<Column extends string> {
   /** What was assumed and ignored so far. */
   remarks(): string[] {
     const ignored = ignoredColumns(this.ignored().map((index) => cellText(this.header, index)));
-    return [...this.#remarks.values(), ...this.#numbers.remarks, ...ignored].map(
-      (text) => `${this.#kind.what}: ${text}`,
-    );
+    const all = [...this.#remarks.values(), ...this.#numbers.remarks, ...ignored];
+    return all.map((text) => `${this.#kind.what}: ${text}`);
   }
 
   /** Which columns are read. */
@@ -199,7 +204,6 @@ export class HeadedTable<Column extends string> {
       if (rank === 0) failAt(header, second, `duplicate column ${show(column)}`);
       this.note(`the column ${show(headings[index])} is taken, not ${show(headings[second])}`);
     }
-    this.#checkMissing(headings);
   }
 
   #checkMissing(headings: readonly string[]): void {
@@ -218,10 +222,6 @@ export class HeadedTable<Column extends string> {
   #isComplete(row: TableRow): boolean {
     const isName = (column: Column) => this.index(column) > 0 || !this.#kind.numbers?.includes(column);
     return this.#required.every((column) => this.text(row, column) !== "" && isName(column));
-  }
-
-  *#numberCells(): Generator<string, undefined> {
-    for (const row of this.rows()) for (const column of this.#kind.numbers ?? []) yield this.text(row, column);
   }
 }
 

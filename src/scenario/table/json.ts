@@ -1,7 +1,7 @@
 import { refuseBinary } from "../document.ts";
 import { isMapping } from "../fields.ts";
 import type { NamedFile } from "../named-file.ts";
-import { ScenarioError } from "../scenario-error.ts";
+import { positionInText, ScenarioError } from "../scenario-error.ts";
 import { isWholeNumber } from "./cell-kinds.ts";
 
 /** Empties the lines of comments and code fences, so that the others keep their numbers. */
@@ -22,8 +22,8 @@ export function parseJson({ file, text: written }: NamedFile): unknown {
   } catch (error) {
     refuseBinary(text, (line, column) => ({ file, line, column }));
     const at = hasLines ? undefined : /position (\d+)/.exec(String(error))?.[1];
-    const above = at === undefined ? [] : text.slice(0, Number(at)).split("\n");
-    throw new ScenarioError({ file, line: above.length, column: (above.at(-1)?.length ?? -1) + 1 }, "not valid JSON");
+    const place = at === undefined ? { file, line: 0, column: 0 } : positionInText(file, text, Number(at));
+    throw new ScenarioError(place, "not valid JSON");
   }
 }
 

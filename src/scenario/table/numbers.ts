@@ -71,14 +71,13 @@ export class NumberReader {
   /** The cell as `plainNumber` writes it. `isWhole`: its column counts bytes or nanoseconds. Throws `ScenarioError`. */
   read(row: TableRow, index: number, isWhole = false): string {
     const cell = row.fields[index]?.text ?? "";
-    if (usual.test(cell) && (!/\.\d{3}(?!\d)/.test(cell) || (this.#context.stated ?? this.#shown()) === "point"))
-      return cell;
+    if (usual.test(cell) && (!/\.\d{3}(?!\d)/.test(cell) || this.#knownMark() === "point")) return cell;
     const [, , digits = "", rest = ""] = written.exec(ascii(cell)) ?? [];
     if (!ambiguous.test(digits) || /^e/i.test(rest)) return plainNumber(cell);
     const own = digits.includes(",") ? "comma" : "point";
     const other = own === "comma" ? "point" : "comma";
     const isCount = rest === "" ? isWhole : /^\s*(?:B|ns)$/.test(rest);
-    const mark = this.#context.stated ?? this.#shown() ?? (isCount ? this.#ofCount(own) : this.#assumed(own, cell));
+    const mark = this.#knownMark() ?? (isCount ? this.#ofCount(own) : this.#assumed(own, cell));
     if (mark !== undefined) return plainNumber(cell, mark);
     const { setting } = this.#context;
     const [fraction, thousands] = [Number(plainNumber(digits, own)), plainNumber(digits, other)];
@@ -86,7 +85,8 @@ export class NumberReader {
     return failAt(row, index, `${show(cell)} may be ${fraction} or ${thousands}: write ${choice}`);
   }
 
-  #shown(): DecimalMark | undefined {
+  #knownMark(): DecimalMark | undefined {
+    if (this.#context.stated !== undefined) return this.#context.stated;
     this.#evidence ??= evidenceOf(this.#context.cells());
     const { marks } = this.#evidence;
     return marks.size !== 1 ? undefined : marks.has("point") ? "point" : "comma";
@@ -94,8 +94,7 @@ export class NumberReader {
 
   /** Counts have no fractions, unless a program printed them. */
   #ofCount(own: DecimalMark): DecimalMark {
-    if (own === "comma") return "point";
-    return this.#context.separator === ";" ? "comma" : "point";
+    return own === "point" && this.#context.separator === ";" ? "comma" : "point";
   }
 
   /**

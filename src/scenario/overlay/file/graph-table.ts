@@ -37,7 +37,7 @@ function graphIn(file: string, written: GraphGrid, { count, format, header, ends
     if (lists !== null || format !== undefined)
       return lists ?? readAdjacencyList(written.body.map(({ cells }) => cells));
   }
-  const isMatrix = (grid: GraphGrid) => (format === undefined ? isAdjacencyMatrix(grid, count) : false);
+  const isMatrix = (grid: GraphGrid) => format === undefined && isAdjacencyMatrix(grid, count);
   if (isMatrix(written)) return readAdjacencyMatrix(written);
   const grid = written.header === undefined && header === undefined ? judgeFirstRow(written, count) : written;
   if (format === "adjacency-matrix" || isMatrix(grid)) return readAdjacencyMatrix(grid);

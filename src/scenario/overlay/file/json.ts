@@ -9,11 +9,8 @@ type Fail = (problem: string) => never;
 /** Reads node-link JSON, Maelstrom's topology, or plain lists and maps. Throws `ScenarioError`. */
 export function readJsonGraph(file: string, text: string, count: number | undefined): NamedGraph {
   const json = parseJson({ file, text });
-  const graph = graphIn(
-    asRecords(json, (columns) => endsIn(columns) !== undefined),
-    count,
-    (problem) => refuseGraph(file, problem),
-  );
+  const records = asRecords(json, (columns) => endsIn(columns) !== undefined);
+  const graph = graphIn(records, count, (problem) => refuseGraph(file, problem));
   const { directed, options, graph: properties } = Object(json);
   if (typeof directed === "boolean") graph.isDirected = directed;
   else if (options?.type === "directed") graph.isDirected = true;
@@ -26,12 +23,10 @@ function graphIn(json: unknown, count: number | undefined, fail: Fail): NamedGra
   const { nodes = [], links, edges = links, adjacency, elements, body, topology = body?.topology } = Object(json);
   if (elements !== undefined) fail("this is Cytoscape JSON; convert it to node-link JSON or GraphML");
   if (Array.isArray(nodes) && Array.isArray(edges)) return nodeLink(nodes, edges, fail);
-  if (Array.isArray(nodes) && Array.isArray(adjacency))
-    return neighbourMap(
-      "adjacency JSON",
-      nodes.map((node, index) => [nameOf(node) ?? `${index}`, adjacency[index]]),
-      fail,
-    );
+  if (Array.isArray(nodes) && Array.isArray(adjacency)) {
+    const lists = nodes.map((node, index) => [nameOf(node) ?? `${index}`, adjacency[index]] as const);
+    return neighbourMap("adjacency JSON", lists, fail);
+  }
   if (topology !== undefined) return neighbourMap("Maelstrom JSON", Object.entries(Object(topology)), fail);
   const entries = Object.entries(Object(json));
   const lists = entries.filter((entry): entry is [string, unknown[]] => Array.isArray(entry[1]));

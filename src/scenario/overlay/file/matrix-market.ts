@@ -20,13 +20,8 @@ export function readMatrixMarket(file: string, text: string): NamedGraph {
     const [row = 0, column = 0, ...values] = dense === null ? numbers : [...(dense.next().value ?? [0]), ...numbers];
     if (![row, column].every((index) => Number.isInteger(index) && index >= 1 && index <= size))
       refuseGraph(file, `expected an entry in rows and columns 1 to ${size}`, line);
-    if (values.length === 0 || values.some((value) => value !== 0))
-      graph.link(
-        row - 1,
-        column - 1,
-        values.slice(0, 1).map((value) => ["weight", `${value}`]),
-        line,
-      );
+    if (values.length === 0) graph.link(row - 1, column - 1, [], line);
+    else if (values.some((value) => value !== 0)) graph.link(row - 1, column - 1, [["weight", `${values[0]}`]], line);
   }
   if (dense === null ? entries.length !== stated : !dense.next().done)
     refuseGraph(file, `the file has ${entries.length} entries, which is not what this line announces`, head?.line);

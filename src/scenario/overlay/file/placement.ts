@@ -102,17 +102,12 @@ function atOwnSites(
     const own = allowed.get(places[place]?.group ?? "") ?? [];
     return own.length === 0 || own.includes(homeOf(node));
   };
+  const offered = places.map(({ site }) => site);
   const indices =
     numberedIndices(shownNames(graph), count) ??
     (graph.names.length < count ? numberedIndices(graph.names, count) : null) ??
     inOwnGroups(overlay, places) ??
-    (isListed
-      ? seated(
-          order,
-          homes,
-          places.map(({ site }) => site),
-        )
-      : undefined) ??
+    (isListed ? seated(order, homes, offered) : undefined) ??
     inGroupsBySite(order, homes, places, allowed);
   const stray = indices.findIndex((place, node) => !fits(node, place));
   if (stray >= 0) {
@@ -129,14 +124,11 @@ function atOwnSites(
 
 /** Undefined unless each node is named after a group, and the sizes agree. */
 function inOwnGroups({ graph }: OverlayFile, places: readonly NodePlace[]): number[] | undefined {
-  const groups = [...new Set(places.map(({ group }) => group))];
+  const offered = places.map(({ group }) => group);
+  const groups = [...new Set(offered)];
   if (groups.length === 1) return undefined;
   const wanted = matchNames(shownNames(graph), groups).map((index) => groups[index]);
-  return seated(
-    nodeOrder(graph, false),
-    wanted,
-    places.map(({ group }) => group),
-  );
+  return seated(nodeOrder(graph, false), wanted, offered);
 }
 
 /** Gives each node, in `order`, the first free place that offers what it wants. Undefined if one finds none. */
@@ -162,21 +154,18 @@ function inGroupsBySite(
 ): number[] {
   const indices = order.map(() => -1);
   const free = new Set(places.keys());
-  const fill = (isPlace: (place: number) => boolean, isMember: (node: number) => boolean) => {
-    const members = order.filter((node) => indices[node] === -1 && isMember(node));
-    for (const [at, place] of [...free].filter(isPlace).slice(0, members.length).entries()) {
-      indices[assertDefined(members[at])] = place;
+  const fill = (nodes: readonly number[], offered: readonly number[]) => {
+    const waiting = nodes.filter((node) => indices[node] === -1);
+    for (const [at, place] of offered.slice(0, waiting.length).entries()) {
+      indices[assertDefined(waiting[at])] = place;
       free.delete(place);
     }
   };
-  for (const [group, sites] of [...allowed].sort(([, a], [, b]) => a.length - b.length))
-    fill(
-      (place) => places[place]?.group === group,
-      (node) => sites.includes(homes[node] ?? -1),
-    );
-  fill(
-    () => true,
-    () => true,
-  );
+  for (const [group, sites] of [...allowed].sort(([, a], [, b]) => a.length - b.length)) {
+    const members = order.filter((node) => sites.includes(homes[node] ?? -1));
+    const offered = [...free].filter((place) => places[place]?.group === group);
+    fill(members, offered);
+  }
+  fill(order, [...free]);
   return indices;
 }

@@ -1,3 +1,4 @@
+import { assertDefined } from "../../../kernel/assert.ts";
 import type { Duration } from "../../../kernel/time.ts";
 import { parseDuration, parseSpeed } from "../../../kernel/units.ts";
 import { defaults } from "../../defaults.ts";
@@ -63,11 +64,6 @@ export function ownNetwork(overlay: OverlayFile): OwnNetwork {
   return { sites: weightedSites(overlay, column, homes), homes };
 }
 
-/** A graph's nodes in the order of their sites. */
-function bySite<Node>(nodes: readonly Node[], homes: readonly number[]): Node[] {
-  return homes.flatMap((_, site) => nodes[homes.indexOf(site)] ?? []);
-}
-
 /** As `network.sites.graphml` reads it by default, except that every link leads both ways. */
 function mapSites({ source, graph }: OverlayFile, written: WrittenGraph, homes: readonly number[]): Sites {
   const isMutual = graph.oneWayEdges() === 0;
@@ -77,8 +73,9 @@ function mapSites({ source, graph }: OverlayFile, written: WrittenGraph, homes: 
     to: homes[edge.to] ?? 0,
     directed: edge.directed && isMutual,
   }));
+  const nodes = nodeOrder(graph).map((node) => assertDefined(written.nodes[node]));
   const options = { within, propagation: parseSpeed(defaults.propagation), rate: Infinity, missing: defaults.missing };
-  return graphSites(source.file, { ...written, nodes: bySite(written.nodes, homes), edges }, options);
+  return graphSites(source.file, { ...written, nodes, edges }, options);
 }
 
 const addSites = 'write "network: { sites: { latency: 5 ms } }", or a table of latencies';
@@ -106,10 +103,10 @@ function isNetworkMap({ nodes, edges }: WrittenGraph, column: string | undefined
 /** A connection takes as long as its edge says, even where a detour is quicker. Other pairs get the shortest path. */
 function weightedSites(overlay: OverlayFile, column: string, homes: readonly number[]): Sites {
   const { source, graph } = overlay;
-  const nodes = bySite(
-    graph.names.map((id, node) => ({ id, label: graph.labels.get(node) })),
-    homes,
-  );
+  const nodes = nodeOrder(graph).map((node) => ({
+    id: assertDefined(graph.names[node]),
+    label: graph.labels.get(node),
+  }));
   const { names } = siteNames(nodes);
   const cells = cellsOf(overlay, column);
   const others = attributeNames(graph)

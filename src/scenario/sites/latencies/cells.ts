@@ -18,7 +18,7 @@ import { type DecimalMark, type NumberContext, NumberReader } from "../../table/
 import { cellText, placeOfField, type TableRow } from "../../table/rows.ts";
 import type { Separator } from "../../table/split-line.ts";
 import { show } from "../../written.ts";
-import { implausibleLatencies, implausibleLoss, maxLatency, propagationDelay, readLatency } from "../latency-value.ts";
+import { implausibleValues, maxLatency, propagationDelay, readLatency } from "../latency-value.ts";
 import type { DeclaredSites } from "../schema.ts";
 import type { SiteLimit, Sites } from "../settings.ts";
 
@@ -171,7 +171,7 @@ export class LatencyCells {
 
   /** What was assumed, then `others`, then what is implausible about the result. */
   remarksOn(sites: Pick<Sites, "names" | "latency">, limits: readonly SiteLimit[], others: readonly string[] = []) {
-    const warnings = [...implausibleLatencies(sites, "table"), ...implausibleLoss(limits, sites.names)];
+    const warnings = implausibleValues(sites, limits, "table");
     return { warnings, remarks: [...this.#remarks, ...this.#numbers.remarks, ...others, ...warnings] };
   }
 

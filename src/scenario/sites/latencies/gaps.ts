@@ -47,9 +47,6 @@ function fillByShortestWays(latency: (Duration | undefined)[], names: readonly s
   const unreached = latency.indexOf(Number.POSITIVE_INFINITY);
   if (unreached < 0) return;
   const [from, to] = [Math.floor(unreached / size), unreached % size].map((site) => show(names[site]));
-  failAt(
-    place,
-    0,
-    `there is no latency between ${from} and ${to}, nor any path over others (0, -1 and dashes are no values)`,
-  );
+  const problem = `there is no latency between ${from} and ${to}, nor any path over others`;
+  failAt(place, 0, `${problem} (0, -1 and dashes are no values)`);
 }

@@ -35,23 +35,15 @@ export function readMeasurements(
   areParallel = false,
 ): MeasuredPairs {
   const [unitColumn = -1] = [...others].find(([, heading]) => /^units?\b/i.test(heading)) ?? [];
-  const samples = byPair(
-    rows,
-    rows.map(({ row, from, to }) =>
-      cells.latency(row, column, { from, to, unit: timeUnitOf(cellText(row, unitColumn)) }),
-    ),
-  );
+  const measured = ({ row, from, to }: Measurement) =>
+    cells.latency(row, column, { from, to, unit: timeUnitOf(cellText(row, unitColumn)) });
+  const samples = byPair(rows, rows.map(measured));
   const latencies = new Map<number, Duration>();
   for (const [pair, values] of samples)
     latencies.set(pair, areParallel ? values.reduce((a, b) => Math.min(a, b)) : Math.round(mean(values)));
   const repeated = [...samples.values()].filter(({ length }) => length > 1).length;
-  if (repeated > 0) {
-    cells.note(
-      areParallel
-        ? `of parallel edges, the quickest gives the latency`
-        : `${repeated} of ${samples.size} pairs are in several rows: the mean of their values is used`,
-    );
-  }
+  const averaged = `${repeated} of ${samples.size} pairs are in several rows: the mean of their values is used`;
+  if (repeated > 0) cells.note(areParallel ? "of parallel edges, the quickest gives the latency" : averaged);
   const [speeds, losses] = [speedKind, lossKind].map((kind) => limitColumn(kind, rows, others, cells));
   const used = [unitColumn, speeds?.index, losses?.index];
   cells.note(...ignoredColumns([...others].flatMap(([index, heading]) => (used.includes(index) ? [] : heading))));

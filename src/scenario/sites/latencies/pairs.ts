@@ -2,9 +2,9 @@ import { suggestion } from "../../nearest-name.ts";
 import { NamedGraph } from "../../overlay/file/named-graph.ts";
 import { nameFinder, plainName } from "../../spelling.ts";
 import { isNumberCell, isValueCell } from "../../table/cell-kinds.ts";
-import { checkWidths, columnHeading, hasRowNumbers } from "../../table/grid.ts";
+import { checkWidths, columnHeading, otherColumns } from "../../table/grid.ts";
 import { endsIn, isOtherMeasure, latencyRank, timeUnitOf } from "../../table/headings.ts";
-import { cellText, failAt, type TableRow, textsOf, widthOf } from "../../table/rows.ts";
+import { cellText, failAt, type TableRow, textsOf } from "../../table/rows.ts";
 import { show } from "../../written.ts";
 import { maxSites } from "../graph-sites.ts";
 import { type LatencyCells, siteNameOf, type WrittenLatencies } from "./cells.ts";
@@ -17,11 +17,7 @@ export function readPairs(layout: PairsLayout, first: TableRow, cells: LatencyCe
   const { header, units, body } = layout;
   if (body.length === 0) failAt(first, 0, "expected pairs below the header, found none");
   checkWidths(layout);
-  const isOfValues = (index: number) =>
-    index !== layout.from && index !== layout.to && (index > 0 || !hasRowNumbers(layout));
-  const columns = Array.from({ length: header?.fields.length ?? widthOf(body) }, (_, index) => index).filter(
-    isOfValues,
-  );
+  const columns = otherColumns(layout, layout.from, layout.to);
   const column = valueColumn(layout, columns, first, cells);
   const heading = columnHeading(layout, column);
   const advice = 'if it is, write the header "from,to,rtt" or "layout: pairs"';
@@ -77,11 +73,8 @@ function valueColumn(
   const nameOf = (index: number) => (header === undefined ? `${index + 1}` : cellText(header, index));
   const { column: wanted, unit } = cells.options;
   const all = columns.map(nameOf);
-  if (wanted !== undefined)
-    return (
-      columns[nameFinder(all)(wanted)] ??
-      failAt(first, 0, `no column is called ${show(wanted)}${suggestion(wanted, all)}`)
-    );
+  const refuse = (name: string) => failAt(first, 0, `no column is called ${show(name)}${suggestion(name, all)}`);
+  if (wanted !== undefined) return columns[nameFinder(all)(wanted)] ?? refuse(wanted);
   const numeric = columns.filter((index) => body.some((row) => isNumberCell(cellText(row, index).replace(/km$/, ""))));
   const clean = numeric.filter((index) => body.every((row) => isValueCell(cellText(row, index))));
   const unnamed = (clean.length > 0 ? clean : numeric).filter((index) => !isOtherMeasure(nameOf(index)));
