@@ -16,21 +16,18 @@ import { zonesOf } from "./regions.ts";
 import type { DeclaredCluster } from "./schema.ts";
 import type { Cluster, Join, Localities, NodePlace, Tiers } from "./settings.ts";
 
+interface ResolvedParts {
+  readonly names: NodeNames;
+  readonly join: Join;
+  readonly overlay: FixedOverlay | undefined;
+  readonly localities: Localities;
+}
+
 /** Descriptors and start times of nodes. */
 export function resolveCluster(
   declared: DeclaredCluster,
   nodes: readonly NodePlace[],
-  {
-    join,
-    overlay,
-    localities,
-    names,
-  }: {
-    readonly names: NodeNames;
-    readonly join: Join;
-    readonly overlay: FixedOverlay | undefined;
-    readonly localities: Localities;
-  },
+  { join, overlay, localities, names }: ResolvedParts,
   problems: Problems,
 ): Cluster {
   const { start } = declared;
@@ -112,15 +109,8 @@ function writtenNodes(declared: DeclaredCluster, sites: readonly string[], probl
     if (site === undefined && sites.length > 1) {
       problems.add(path, `missing key "site": expected even or one of ${sites.length} sites`);
     }
-    const places = placeNodes(
-      name,
-      nodes,
-      site ?? "even",
-      [...path, "site"],
-      sites,
-      problems,
-      site === "spread" ? spread : 0,
-    );
+    const firstTurn = site === "spread" ? spread : 0;
+    const places = placeNodes(name, nodes, site ?? "even", [...path, "site"], sites, problems, firstTurn);
     if (site === "spread") spread += nodes;
     return places.map((place) => ({ ...place, cluster: assertDefined(clusters[index]), startDelay }));
   });
@@ -166,12 +156,7 @@ function placeNodes(
     // Equal blocks of consecutive nodes, or one node to each site in turn: the numbers of nodes differ by one at most.
     return placement === "even" ? Math.floor((index * sites.length) / count) : (firstTurn + index) % sites.length;
   };
-  return Array.from({ length: count }, (_, index) => ({
-    group,
-    site: siteOf(index),
-    cluster: 0,
-    startDelay: 0,
-  }));
+  return Array.from({ length: count }, (_, index) => ({ group, site: siteOf(index), cluster: 0, startDelay: 0 }));
 }
 
 /**

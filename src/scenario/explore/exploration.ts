@@ -39,8 +39,7 @@ export function resolveExploration(
 ): Exploration {
   const { metric = null, vary, faults, recovery = null } = declared ?? {};
   if (metric !== null && !metricByName.has(metric)) problems.add(["explore", "metric"], unknownMetric(metric));
-  const paths = Object.keys(vary ?? {});
-  const columns = paths.map((path) => ({ path, at: [path] }));
+  const columns = Object.keys(vary ?? {}).map((path) => ({ path, at: [path] }));
   const add = (path: FieldPath, problem: string) => problems.add(["explore", "vary", ...path], problem);
   const fields = columns.flatMap((column) => {
     const isField = checkVariedField(column, columns, add);

@@ -84,9 +84,8 @@ export function endOfFault(fault: Fault): Time {
 class Resolver {
   /** The name of each partition. */
   readonly #partitions: readonly (string | null)[];
-  readonly #count: number;
+  readonly #world: World;
   readonly #names: NodeNames;
-  readonly #network: NetworkSettings;
   readonly #context: Context;
 
   /** `others` are the faults that a heal can refer to. */
@@ -94,9 +93,8 @@ class Resolver {
     this.#partitions = others.flatMap((fault) =>
       fault.kind === "partition" || fault.kind === "one-way" ? [fault.name] : [],
     );
-    this.#count = world.count;
+    this.#world = world;
     this.#names = world.names;
-    this.#network = world.network;
     this.#context = world.context;
   }
 
@@ -117,8 +115,7 @@ class Resolver {
     path: FieldPath,
   ): Exclude<Fault, { kind: "churn" }> {
     if ("degrade" in declared || "linkDown" in declared) {
-      const [names, network, context] = [this.#names, this.#network, this.#context];
-      return resolveLinkFault(declared, times, path, { names, network, context });
+      return resolveLinkFault(declared, times, path, this.#world);
     }
     if ("heal" in declared) return { kind: "heal", ...times, partitions: this.#healed(declared, path) };
     if ("partition" in declared) return { ...times, ...this.#partition(declared, path) };
@@ -238,7 +235,7 @@ class Resolver {
       return [...ids].sort((a, b) => a - b);
     });
     // `[1, 2]` may mean two sides, or one side against the rest.
-    if (!declared.some(Array.isArray) && taken.size < this.#count && sides.every(({ length }) => length > 0)) {
+    if (!declared.some(Array.isArray) && taken.size < this.#world.count && sides.every(({ length }) => length > 0)) {
       const [apart, together] = [declared.join("], ["), declared.join(", ")];
       this.#context.problems.add(
         path,
@@ -317,7 +314,7 @@ class Resolver {
     if ("group" in declared) return this.#names.find(declared.group, [...path, "group"]);
     const [key, wanted] = "hubs" in declared ? ["hubs", declared.hubs] : ["random", declared.random];
     const of = declared.of === undefined ? null : this.#names.findAll(declared.of, [...path, "of"]);
-    const count = of === null ? this.#count : of.length;
+    const count = of === null ? this.#world.count : of.length;
     // A small share of a small cluster still means a fault.
     const drawn = typeof wanted === "number" ? wanted : Math.max(1, Math.round(wanted.share * count));
     if (drawn > count && count > 0) {

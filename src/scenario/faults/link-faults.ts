@@ -76,10 +76,9 @@ export function resolveLinkFault(
   fault: DeclaredDegrade | DeclaredLinkDown,
   times: FaultTimes,
   path: FieldPath,
-  { names, network, context }: { names: NodeNames; network: NetworkSettings; context: Context },
+  world: { names: NodeNames; network: NetworkSettings; context: Context },
 ): LinkFault {
   const lasts = { ...times, for: fault.for ?? Number.POSITIVE_INFINITY };
-  const world = { names, network, context };
   if ("linkDown" in fault) {
     const { only } = fault.linkDown;
     const reach = resolveReach(fault.linkDown, [...path, "linkDown"], world);
@@ -90,7 +89,7 @@ export function resolveLinkFault(
     kind: "degrade",
     ...lasts,
     reach: resolveReach(fault.degrade, place, world),
-    ...resolveDegradation(fault.degrade, (problem) => context.problems.add(place, problem)),
+    ...resolveDegradation(fault.degrade, (problem) => world.context.problems.add(place, problem)),
   };
 }
 

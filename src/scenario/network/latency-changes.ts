@@ -51,8 +51,11 @@ export function parseLatencyChanges(
   const table = new HeadedTable(source, kind);
   const rows = table.allRows(maxRows);
   const [first] = rows;
-  const reader = new ChangeReader(table, options);
-  const written = readAll(rows, (row) => reader.read(row));
+  const heading = table.heading("latency");
+  const isRoundTrip = (directionIn(heading) ?? (/ping/i.test(heading) ? "round-trip" : "one-way")) === "round-trip";
+  const unit = unitIn(heading) ?? millisecond;
+  const reading = `${isRoundTrip ? "round trips" : "one-way latencies"}, plain numbers in ${unitName(unit)}`;
+  const written = readAll(rows, changeReader(table, options.network, isRoundTrip, unit));
   const changes = written.flatMap(({ at, links }) => links.map((link) => ({ at, ...link })));
   if (changes.length === 0)
     failAt(first, table.index("latency"), "expected a latency in some row; 0, -1 and dashes are no values");
@@ -61,13 +64,12 @@ export function parseLatencyChanges(
     const problem = `expected a time before ${exactDuration(options.duration)}, found ${table.text(first, "time")}`;
     failAt(first, table.index("time"), `all rows are past the end of the run: ${problem}`);
   }
-  source.note(`${table.describe()}; ${reader.describe()}; ${formatChanges(during, changes.length)}`);
+  source.note(`${table.describe()}; ${reading}; ${formatChanges(during, changes.length)}`);
   const silent = written.filter(({ links }) => links.length === 0).length;
   const leftOut = silent === 0 ? [] : [`${kind.what}: ${silent} of ${rows.length} rows without a value: left out`];
-  const heading = table.heading("latency");
   const hasUnit = unitIn(heading) !== undefined || !rows.some((row) => /\d$/.test(table.text(row, "latency")));
   const isStated = hasUnit && directionIn(heading) !== undefined;
-  const assumed = `${source.name}: read as ${reader.describe()}; a header such as "one_way_ms" or "rtt_us" states both`;
+  const assumed = `${source.name}: read as ${reading}; a header such as "one_way_ms" or "rtt_us" states both`;
   return {
     changes: during,
     remarks: [...(isStated ? [] : [assumed]), ...table.remarks(), ...leftOut, ...implausibleChange(during)],
@@ -97,68 +99,49 @@ function implausibleChange(changes: readonly LatencyChange[]): string[] {
       ];
 }
 
-class ChangeReader {
-  readonly #table: HeadedTable<Column>;
-  readonly #options: LatencyChangeOptions;
-  readonly #find: (name: string) => number;
-  readonly #isRoundTrip: boolean;
-  readonly #unit: Duration | undefined;
-  readonly #times: TimeReader<Column>;
-
-  constructor(table: HeadedTable<Column>, options: LatencyChangeOptions) {
-    this.#table = table;
-    this.#options = options;
-    this.#find = nameFinder(linkEndNames(options.network));
-    const heading = table.heading("latency");
-    this.#isRoundTrip = (directionIn(heading) ?? (/ping/i.test(heading) ? "round-trip" : "one-way")) === "round-trip";
-    this.#unit = unitIn(heading);
-    this.#times = new TimeReader(table, { start: "time" }, second);
-  }
-
-  /** No links for a row without a value. */
-  read(row: TableRow): { readonly at: Time; readonly links: Omit<LatencyChange, "at">[] } {
+/** Returns a function that reads a row. One without a value has no links. */
+function changeReader(
+  table: HeadedTable<Column>,
+  network: Linked,
+  isRoundTrip: boolean,
+  unit: Duration,
+): (row: TableRow) => { readonly at: Time; readonly links: Omit<LatencyChange, "at">[] } {
+  const times = new TimeReader(table, { start: "time" }, second);
+  const find = nameFinder(linkEndNames(network));
+  const siteIn = (row: TableRow, column: "from" | "to") => {
+    const text = table.text(row, column);
+    const site = find(text) < 0 ? find(siteNameOf(text)) : find(text);
+    if (site >= 0) return site;
+    const hint = suggestion(text, linkEndNames(network));
+    return failAt(row, table.index(column), `no site is called ${show(text)}${hint}`);
+  };
+  return (row) => {
     // Notes may follow; digits are those behind a decimal comma.
-    if (/^\d+$/.test(cellText(row, this.#table.header.fields.length))) this.#table.checkLength(row);
+    if (/^\d+$/.test(cellText(row, table.header.fields.length))) table.checkLength(row);
     const cells = [
-      () => this.#times.moment(row, "time"),
-      () => this.#site(row, "from"),
-      () => this.#site(row, "to"),
-      () => this.#latency(row),
+      () => times.moment(row, "time"),
+      () => siteIn(row, "from"),
+      () => siteIn(row, "to"),
+      () => latencyIn(table, row, unit),
     ];
     const [at = 0, from = 0, to = 0, value = 0] = readAll(cells, (read) => read());
     if (value === 0) return { at, links: [] };
-    const link = { from, to, latency: Math.round(this.#isRoundTrip ? value / 2 : value) };
-    const links = this.#isRoundTrip && from !== to ? [link, { ...link, from: to, to: from }] : [link];
-    readAll(links, (each) => this.#checkLink(row, each.from, each.to));
-    const ofZones = links.flatMap((each) => amongZones(this.#options.network, each));
+    const link = { from, to, latency: Math.round(isRoundTrip ? value / 2 : value) };
+    const links = isRoundTrip && from !== to ? [link, { ...link, from: to, to: from }] : [link];
+    readAll(links, (each) => {
+      const problem = whyNoLink(network, each.from, each.to);
+      if (problem !== null) failAt(row, table.index("from"), problem);
+    });
+    const ofZones = links.flatMap((each) => amongZones(network, each));
     return { at, links: ofZones.filter((each) => each.from !== each.to || each.from === from) };
-  }
+  };
+}
 
-  describe(): string {
-    return `${this.#isRoundTrip ? "round trips" : "one-way latencies"}, plain numbers in ${unitName(this.#unit ?? millisecond)}`;
-  }
-
-  /** 0 for no value. */
-  #latency(row: TableRow): Duration {
-    const latency = readLatency(this.#table.number(row, "latency", this.#unit === 1), this.#unit ?? millisecond);
-    if (latency !== undefined && (latency ?? 0) <= longest) return latency ?? 0;
-    const text = this.#table.text(row, "latency");
-    const problem = `expected a latency in milliseconds, or with its unit, found ${text === "" ? "nothing" : show(text)}`;
-    return failAt(row, this.#table.index("latency"), problem);
-  }
-
-  #site(row: TableRow, column: "from" | "to"): number {
-    const text = this.#table.text(row, column);
-    const site = this.#find(text) < 0 ? this.#find(siteNameOf(text)) : this.#find(text);
-    if (site >= 0) return site;
-    const hint = suggestion(text, linkEndNames(this.#options.network));
-    return failAt(row, this.#table.index(column), `no site is called ${show(text)}${hint}`);
-  }
-
-  #checkLink(row: TableRow, from: number, to: number): void {
-    const problem = whyNoLink(this.#options.network, from, to);
-    if (problem !== null) failAt(row, this.#table.index("from"), problem);
-  }
+/** 0 for no value. */
+function latencyIn(table: HeadedTable<Column>, row: TableRow, unit: Duration): Duration {
+  const latency = readLatency(table.number(row, "latency", unit === 1), unit);
+  if (latency !== undefined && (latency ?? 0) <= longest) return latency ?? 0;
+  return table.refuse(row, "latency", "a latency in milliseconds, or with its unit");
 }
 
 /** An hour. */

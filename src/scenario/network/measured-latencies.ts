@@ -1,4 +1,5 @@
 import { assertDefined } from "../../kernel/assert.ts";
+import type { Quantile } from "../../kernel/distributions.ts";
 import { type Duration, millisecond } from "../../kernel/time.ts";
 import { formatCount } from "../../kernel/units.ts";
 import type { ScenarioFile } from "../named-file.ts";
@@ -6,12 +7,6 @@ import { maxLatency, readLatency } from "../sites/latency-value.ts";
 import { called, HeadedTable, type TableKind } from "../table/headed-table.ts";
 import { latencyRank, unitIn } from "../table/headings.ts";
 import { failAt, type TableRow } from "../table/rows.ts";
-import { show } from "../written.ts";
-
-interface Quantile {
-  readonly share: number;
-  readonly factor: number;
-}
 
 type Column = "quantile" | "ms";
 
@@ -82,11 +77,7 @@ function valueIn(table: HeadedTable<Column>, row: TableRow, column: Column, unit
   if (latency === null) return null;
   const value = Number.isNaN(Number(text)) ? (latency ?? Number.NaN) / unit : Number(text);
   if (latency !== undefined && latency <= maxLatency) return value;
-  return failAt(
-    row,
-    table.index(column),
-    `expected a number that is not negative, found ${show(table.text(row, column))}`,
-  );
+  return table.refuse(row, column, "a number that is not negative");
 }
 
 /**

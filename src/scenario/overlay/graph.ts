@@ -35,10 +35,8 @@ export function walkOverlay(count: number, edges: readonly Edge[]): OverlayWalk 
 }
 
 function walkOf({ connections }: Pick<FixedOverlay, "connections">, count: number): OverlayWalk {
-  return walkOverlay(
-    count,
-    connections.map(([from, to]) => [from - 1, to - 1]),
-  );
+  const edges = connections.map(([from, to]): Edge => [from - 1, to - 1]);
+  return walkOverlay(count, edges);
 }
 
 /** The ids in each connected component, ascending. */

@@ -18,10 +18,8 @@ export function sizeOfEdges(overlay: DeclaredOverlay, sites: readonly string[]):
   const ends = overlay.edges.flat();
   if (ends.length === 0 || ends.includes("all")) return undefined;
   const sizes = ends.map((end) => Number(/^(?:\d+ ?- ?)?(\d+)$/.exec(String(end))?.[1] ?? sites.length));
-  return Math.min(
-    maxNodes,
-    sizes.reduce((most, size) => Math.max(most, size), 1),
-  );
+  const highest = sizes.reduce((most, size) => Math.max(most, size), 1);
+  return Math.min(maxNodes, highest);
 }
 
 /** `cluster.overlay.edges`. An end that names several nodes gives an edge to each. */
@@ -47,10 +45,7 @@ export function overlayOfEdges(
   }
   const overlay: FixedOverlay = { shape: { kind: "edges" }, connections: connectionsOf(edges, count) };
   const apart = overlayParts(overlay, count).slice(1).flat();
-  if (apart.length > 0)
-    fail(
-      ["edges"],
-      `the graph is not connected: no path leads from node 1 to node${apart.length === 1 ? "" : "s"} ${formatIds(apart)}`,
-    );
+  const nodes = `node${apart.length === 1 ? "" : "s"} ${formatIds(apart)}`;
+  if (apart.length > 0) fail(["edges"], `the graph is not connected: no path leads from node 1 to ${nodes}`);
   return overlay;
 }

@@ -70,38 +70,30 @@ interface Ends {
 }
 
 function endsOf(tree: WrittenMapping, { scale }: DeclaredRange, { at, isWhole, problems }: RangeOptions): Ends | null {
+  const add = (key: "from" | "to", problem: string): null => {
+    problems.add([...at, key], problem);
+    return null;
+  };
   const endAt = (key: "from" | "to") => {
     const node = assertDefined(writtenAt(tree, [...at, key]));
     const quantity = quantityOf(node);
-    if (quantity !== null) return { node, quantity };
-    problems.add([...at, key], `expected a number, or a quantity such as "10 ms", found ${shown(node)}`);
-    return null;
+    if (quantity === null) return add(key, `expected a number, or a quantity such as "10 ms", found ${shown(node)}`);
+    return { node, quantity };
   };
   const [first, last] = [endAt("from"), endAt("to")];
   if (first === null || last === null) return null;
   const from = first.quantity.number;
   const to = last.quantity.number;
   const unit = commonUnit([first.quantity, last.quantity]);
-  if (unit === null) {
-    problems.add(
-      [...at, "to"],
-      `expected the same kind of quantity as ${shown(first.node)}, found ${shown(last.node)}`,
-    );
-    return null;
-  }
-  if (to <= from) {
-    problems.add([...at, "to"], `expected more than ${shown(first.node)}, found ${shown(last.node)}`);
-    return null;
-  }
-  if (scale === "log" && from <= 0) {
-    problems.add([...at, "from"], `expected more than 0 where the scale is log, found ${shown(first.node)}`);
-    return null;
-  }
+  const [start, end] = [shown(first.node), shown(last.node)];
+  if (unit === null) return add("to", `expected the same kind of quantity as ${start}, found ${end}`);
+  if (to <= from) return add("to", `expected more than ${start}, found ${end}`);
+  if (scale === "log" && from <= 0) return add("from", `expected more than 0 where the scale is log, found ${start}`);
   const { place } = first.node;
   // A bare 0 has no unit that the others could be written in.
-  const like = [last.node, first.node].map(scalarOf).find((value) => typeof value === "string");
+  const like = [last.node, first.node].map(scalarOf).find((value) => typeof value === "string") ?? null;
   const valueAt = (number: number): LevelValue => {
-    const value = writtenNumber(number, typeof like === "string" ? like : null, isWhole);
+    const value = writtenNumber(number, like, isWhole);
     const node: Written = { kind: "scalar", place, value };
     return { written: node, quantity: quantityOf(node) };
   };
@@ -127,13 +119,8 @@ function steps(
   if (factor === null && (quantity?.unit !== unit || added <= 0)) {
     return add(`expected more than 0 of the same kind as the ends, or a factor such as x2, found ${shown(node)}`);
   }
-  if (factor !== null && (factor <= 1 || from <= 0)) {
-    return add(
-      from <= 0
-        ? `expected a step that is added, as "from" is 0, found ${shown(node)}`
-        : `expected a factor above 1, found ${shown(node)}`,
-    );
-  }
+  if (factor !== null && from <= 0) return add(`expected a step that is added, as "from" is 0, found ${shown(node)}`);
+  if (factor !== null && factor <= 1) return add(`expected a factor above 1, found ${shown(node)}`);
   if (factor === null && isLog) return add(`expected a factor such as x2 where the scale is log, found ${shown(node)}`);
   // Sums and products gather errors; the last level is the end when it is as good as there.
   const limit = to * (1 + 1e-9);

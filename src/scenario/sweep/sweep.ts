@@ -285,13 +285,9 @@ function pointsOf(axes: readonly DrawnAxis[], { add, sample }: SweepContext): Po
         .map((index) => pointAt(index, axes));
     }
   }
-  const sources = axes.map(({ name, draws, levels }) => ({
-    draws,
-    count: levels.length,
-    stream: random.fork(`levels ${name}`),
-  }));
+  const streams = axes.map((axis) => ({ ...axis, stream: random.fork(`levels ${axis.name}`) }));
   return Array.from({ length: count }, (_, point) =>
-    sources.map(({ draws, count, stream }) => draws?.[point] ?? stream.below(count)),
+    streams.map(({ draws, levels, stream }) => draws?.[point] ?? stream.below(levels.length)),
   );
 }
 

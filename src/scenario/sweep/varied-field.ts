@@ -37,33 +37,30 @@ export function checkVariedField(
   all: readonly VariedField[],
   add: (path: FieldPath, problem: string) => void,
 ): boolean {
-  const { path, at } = column;
+  const problem = whyNotVaried(column, all);
+  if (problem !== null) add(column.at, problem);
+  return problem === null;
+}
+
+function whyNotVaried(column: VariedField, all: readonly VariedField[]): string | null {
+  const { path } = column;
   const steps = presentPath(overridePath(path));
   const found = steps.findIndex((_, index) => outlinesAt(steps.slice(0, index + 1)).length === 0);
   const unknown = steps[found];
   if (unknown !== undefined) {
     const known = [...new Set(outlinesAt(steps.slice(0, found)).flatMap(fieldNames))];
     const where = found === 0 ? "a scenario" : steps.slice(0, found).join(".");
-    add(
-      at,
-      `${where} has no field ${show(unknown)}${found === 0 ? fullPath(path, known) : suggestion(unknown, known)}`,
-    );
-    return false;
+    const hint = found === 0 ? fullPath(path, known) : suggestion(unknown, known);
+    return `${where} has no field ${show(unknown)}${hint}`;
   }
   const isFixed = fixedField(steps[0]);
-  if (isFixed !== null) {
-    add(at, isFixed);
-    return false;
-  }
+  if (isFixed !== null) return isFixed;
   // Axes are applied in order, and a setting merges into the shape that an earlier axis chose.
   const isShapeOf = (other: VariedField) => other.path.startsWith("cluster.overlay") && other.path !== path;
   const rivals = all.filter((other, index) => index > all.indexOf(column) || !isShapeOf(other));
   const other = rivals.find((other) => other !== column && `${path}.`.startsWith(`${other.path}.`));
-  if (other !== undefined && (other.path !== path || all.indexOf(other) < all.indexOf(column))) {
-    add(at, `${show(other.path)} varies it already${isShapeOf(other) ? "; list that first to vary both" : ""}`);
-    return false;
-  }
-  return true;
+  if (other === undefined || (other.path === path && all.indexOf(other) > all.indexOf(column))) return null;
+  return `${show(other.path)} varies it already${isShapeOf(other) ? "; list that first to vary both" : ""}`;
 }
 
 function fieldNames({ kind }: Outline): string[] {

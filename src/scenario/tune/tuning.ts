@@ -69,12 +69,9 @@ export function objectivesOf(
   maximize: readonly string[],
   add: (direction: Objective["direction"], problem: string) => void,
 ): Objective[] {
-  const named = [
-    ...minimize.map((name) => ({ name, direction: "minimize" as const })),
-    ...maximize.map((name) => ({ name, direction: "maximize" as const })),
-  ];
   const objectives: Objective[] = [];
-  for (const { name, direction } of named) {
+  for (const [index, name] of [...minimize, ...maximize].entries()) {
+    const direction = index < minimize.length ? "minimize" : "maximize";
     const metric = expectedMetric(name) as Metric<MetricName> | undefined;
     const problem =
       metric === undefined

@@ -52,12 +52,8 @@ export function parseReplay(source: ScenarioFile, options: ReplayOptions): Extra
   if (first === undefined) return failAt(table.header, 0, "expected rows below the header, found none");
   if (replay.length === 0) {
     const end = exactDuration(options.duration - options.at);
-    const text = table.text(first, "time");
-    failAt(
-      first,
-      table.index("time"),
-      `all rows are past the end of the run: expected a time before ${end}, found ${show(text)}`,
-    );
+    const problem = `expected a time before ${end}, found ${show(table.text(first, "time"))}`;
+    failAt(first, table.index("time"), `all rows are past the end of the run: ${problem}`);
   }
   source.note(table.describe(), table.remarks());
   return { replay: replay.sort((a, b) => a.at - b.at), leftOut: count - replay.length };
@@ -153,10 +149,9 @@ class InfoReader {
   }
 
   #node(row: TableRow): number {
-    const [index, text] = [this.#table.index("node"), this.#table.text(row, "node")];
-    const id = nodeIdIn(text) ?? failAt(row, index, `expected the id of a node, found ${show(text)}`);
+    const id = nodeIdIn(this.#table.text(row, "node")) ?? this.#table.refuse(row, "node", "the id of a node");
     const found = this.#options.names.seek(id);
-    return typeof found === "string" ? failAt(row, index, found) : id;
+    return typeof found === "string" ? failAt(row, this.#table.index("node"), found) : id;
   }
 }
 
