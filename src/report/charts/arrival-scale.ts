@@ -19,13 +19,8 @@ export function arrivalScale(graphs: readonly Graph[]): ArrivalScale | null {
   const isLogarithmic = max > 8 * Math.min(...quantiles(0.4));
   if (isLogarithmic) {
     const within = (steps: readonly number[]) => roundTimes(steps).filter((time) => time >= min && time <= max);
-    const ticks =
-      [
-        [1, 2, 5],
-        [1, 3],
-      ]
-        .map(within)
-        .find(({ length }) => length <= 4) ?? within([1]);
+    const choices = [within([1, 2, 5]), within([1, 3])];
+    const ticks = choices.find(({ length }) => length <= 4) ?? within([1]);
     return { isLogarithmic, ticks, position: (time) => Math.log(Math.max(1, time / min)) / Math.log(max / min) };
   }
   const step = roundTimes([1, 2, 5]).find((time) => 5 * time > max) ?? max;

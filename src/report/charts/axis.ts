@@ -139,18 +139,15 @@ export function scaleOf(axis: ChartAxis, extent: Extent, isUpright: boolean) {
     afterBuildTicks(scale: { ticks: { value: number }[]; height: number; chart: { width: number; height: number } }) {
       const at = logarithmic ? Math.log : (value: number) => value;
       const pixelOf = (value: number) => ((scale.chart.width - 100) * at(value)) / (at(max) - at(min));
-      if (ticks !== undefined)
-        scale.ticks = (isUpright || ticks[0]?.name !== undefined ? ticks : spacedTicks(ticks, pixelOf)).map(
-          ({ value }) => ({ value }),
-        );
-      else if (logarithmic)
-        scale.ticks = fittingLogTicks(
-          min,
-          max,
-          isUpright
-            ? Math.min(scale.height, scale.chart.height - 70) / 26
-            : (scale.chart.width - 100) / (16 + 8.5 * Math.max(4, formatTick(Math.round(max)).length)),
-        ).map((value) => ({ value }));
+      if (ticks !== undefined) {
+        const shown = isUpright || ticks[0]?.name !== undefined ? ticks : spacedTicks(ticks, pixelOf);
+        scale.ticks = shown.map(({ value }) => ({ value }));
+      } else if (logarithmic) {
+        const room = isUpright
+          ? Math.min(scale.height, scale.chart.height - 70) / 26
+          : (scale.chart.width - 100) / (16 + 8.5 * Math.max(4, formatTick(Math.round(max)).length));
+        scale.ticks = fittingLogTicks(min, max, room).map((value) => ({ value }));
+      }
     },
     // Chart.js overestimates the room of each name, as if the outer ones stood at the ends of the axis.
     afterCalculateLabelRotation(scale: { labelRotation: number; chart: { width: number } }) {

@@ -1,13 +1,10 @@
-import type { Chart } from "chart.js";
 import { sum } from "../../kernel/sum.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import { type ArrivalScale, arrivalScale, rampColour } from "./arrival-scale.ts";
 import { cutDash, linkColours, nodeMarks, workingLinks } from "./graph.ts";
 import { drawKey, keyWidth } from "./markers.ts";
 import type { Curve, Graph } from "./picture.ts";
-import { colours, font } from "./style.ts";
-
-type Context = Chart["ctx"];
+import { type CanvasContext, colours, font } from "./style.ts";
 
 interface Entry {
   readonly width: number;
@@ -18,7 +15,7 @@ interface Entry {
 const [rowHeight, gap, textSize] = [32, 14, 12];
 
 /** The colour bar and the marks of some graphs, in as many centred rows as `width` needs. */
-export function graphKey(ctx: Context, graphs: readonly Graph[], width: number) {
+export function graphKey(ctx: CanvasContext, graphs: readonly Graph[], width: number) {
   const scale = arrivalScale(graphs);
   ctx.font = font(textSize);
   const entries = [...(scale ? [colourBar(ctx, scale)] : []), ...marksOf(graphs).map((mark) => markEntry(ctx, mark))];
@@ -69,7 +66,7 @@ function marksOf(graphs: readonly Graph[]): Curve[] {
   ];
 }
 
-function markEntry(ctx: Context, mark: Curve): Entry {
+function markEntry(ctx: CanvasContext, mark: Curve): Entry {
   const symbol = mark.kind === "dots" ? 14 : keyWidth;
   return {
     width: symbol + 4 + ctx.measureText(mark.label).width,
@@ -80,7 +77,7 @@ function markEntry(ctx: Context, mark: Curve): Entry {
   };
 }
 
-function colourBar(ctx: Context, { isLogarithmic, ticks, position }: ArrivalScale): Entry {
+function colourBar(ctx: CanvasContext, { isLogarithmic, ticks, position }: ArrivalScale): Entry {
   const title = isLogarithmic ? "arrival (log scale)" : "arrival";
   const [start, length, step] = [ctx.measureText(title).width + 10, 220, 4];
   return {

@@ -1,4 +1,4 @@
-import type { Chart, ChartConfiguration, ChartDataset } from "chart.js";
+import type { ChartConfiguration, ChartDataset } from "chart.js";
 import { assertDefined } from "../../kernel/assert.ts";
 import { meanBy, sumBy } from "../../kernel/sum.ts";
 import { visibleLine } from "../safe-text.ts";
@@ -7,9 +7,7 @@ import { maxNamedSites } from "../web/layout.ts";
 import { zoneLabels } from "../web/zone-layout.ts";
 import { type ArrivalScale, rampColour } from "./arrival-scale.ts";
 import type { DrawnNode, Graph, GraphLink } from "./picture.ts";
-import { colours, font } from "./style.ts";
-
-type Context = Chart["ctx"];
+import { type CanvasContext, colours, font } from "./style.ts";
 
 export const nodeMarks = {
   publisher: { colour: "#e4431b", style: "rectRot", isHollow: false },
@@ -51,7 +49,7 @@ function lengthOf(graph: Graph, links: readonly GraphLink[]): number {
 }
 
 /** The lines above a graph of this width. */
-function graphHeading(ctx: Context, graph: Graph, width: number) {
+function graphHeading(ctx: CanvasContext, graph: Graph, width: number) {
   const { title, caption, links } = graph;
   const lines = (text: string, style: string, colour: string, height: number) => {
     ctx.font = style;
@@ -66,7 +64,7 @@ function graphHeading(ctx: Context, graph: Graph, width: number) {
 }
 
 /** The height of the tallest heading, so that graphs side by side get one size. */
-export function headingHeight(ctx: Context, graphs: readonly Graph[], width: number): number {
+export function headingHeight(ctx: CanvasContext, graphs: readonly Graph[], width: number): number {
   return Math.max(...graphs.map((graph) => graphHeading(ctx, graph, width).reduce((y, { height }) => y + height, 4)));
 }
 
@@ -160,7 +158,7 @@ function datasetOf({ nodes, nodeRadius }: Graph, state: DrawnNode["state"], scal
   };
 }
 
-function drawHeading(ctx: Context, graph: Graph, width: number): void {
+function drawHeading(ctx: CanvasContext, graph: Graph, width: number): void {
   let y = 4;
   for (const { line, style, colour, height } of graphHeading(ctx, graph, width)) {
     Object.assign(ctx, { font: style, fillStyle: colour, textAlign: "center", textBaseline: "middle" });
@@ -169,7 +167,7 @@ function drawHeading(ctx: Context, graph: Graph, width: number): void {
   }
 }
 
-function drawSites(ctx: Context, { sites, regions = [] }: Graph): void {
+function drawSites(ctx: CanvasContext, { sites, regions = [] }: Graph): void {
   for (const [index, { x, y, radius }] of [...regions, ...sites].entries()) {
     ctx.fillStyle = index < regions.length ? "#e2e2de" : regions.length > 0 ? "#f8f8f6" : "#f0f0ee";
     ctx.beginPath();
@@ -179,7 +177,7 @@ function drawSites(ctx: Context, { sites, regions = [] }: Graph): void {
 }
 
 /** Links fade as they crowd the picture. Each is stroked alone, so that bundles stand out. */
-function drawLinks(ctx: Context, graph: Graph, links: readonly GraphLink[], colour: string, weight = 1): void {
+function drawLinks(ctx: CanvasContext, graph: Graph, links: readonly GraphLink[], colour: string, weight = 1): void {
   const length = (1 + lengthOf(graph, links)) / weight;
   const lineWidth = Math.min(1.4, 0.3 + graph.nodeRadius / 7);
   ctx.strokeStyle = colour;
@@ -203,7 +201,7 @@ function bowOf({ width, height, nodeRadius, nodes }: Graph, from: DrawnNode, to:
 }
 
 /** Dots alone are easily missed on a short link, so each also gets a stroke across its middle, or an arrowhead. */
-function drawCuts(ctx: Context, graph: Graph): void {
+function drawCuts(ctx: CanvasContext, graph: Graph): void {
   const { cut = [], oneWay = [], nodeRadius } = graph;
   ctx.setLineDash([...cutDash]);
   drawLinks(ctx, graph, cut, linkColours.cut);
@@ -229,7 +227,7 @@ type PlacedName = { readonly x: number; readonly y: number; readonly half: numbe
 const maxNamedNodes = 60;
 
 /** Writes the ids of nodes, and the names of sites and nodes, where there is room. The graph is in pixels. */
-function drawNames(ctx: Context, graph: Graph, scale: ArrivalScale | null, frame: Frame): void {
+function drawNames(ctx: CanvasContext, graph: Graph, scale: ArrivalScale | null, frame: Frame): void {
   ctx.save();
   ctx.textAlign = "center";
   ctx.textBaseline = "middle";
@@ -246,7 +244,7 @@ function drawNames(ctx: Context, graph: Graph, scale: ArrivalScale | null, frame
   ctx.restore();
 }
 
-function drawIds(ctx: Context, { nodes, nodeRadius }: Graph, scale: ArrivalScale | null): void {
+function drawIds(ctx: CanvasContext, { nodes, nodeRadius }: Graph, scale: ArrivalScale | null): void {
   ctx.font = font(Math.round(1.1 * nodeRadius));
   for (const { id, x, y, state, arrival = 0 } of nodes) {
     const isLight = state === "unreached" || state === "restarted" || (scale?.position(arrival) ?? 0) > 0.6;
@@ -256,17 +254,15 @@ function drawIds(ctx: Context, { nodes, nodeRadius }: Graph, scale: ArrivalScale
 }
 
 /** On the first side of its circle where a name covers neither a site nor another name. A few sites try their outer side first. */
-function drawBeside(ctx: Context, sites: Graph["sites"], frame: Frame, taken: PlacedName[]): void {
+function drawBeside(ctx: CanvasContext, sites: Graph["sites"], frame: Frame, taken: PlacedName[]): void {
   const size = sites.length > 8 ? 9 : 11;
   const middle = meanBy(sites, ({ y }) => y);
   ctx.font = font(size);
   for (const site of sites) {
     const text = visibleLine(site.name, 24);
     const half = ctx.measureText(text).width / 2 + 1;
-    const [across, down] = [
-      site.radius + half + 2,
-      (sites.length <= 6 && site.y > middle + 1 ? 1 : -1) * (site.radius + size / 2 + 2),
-    ];
+    const across = site.radius + half + 2;
+    const down = (sites.length <= 6 && site.y > middle + 1 ? 1 : -1) * (site.radius + size / 2 + 2);
     const offsets = [
       [0, down],
       [0, -down],

@@ -1,14 +1,11 @@
-import type { Chart } from "chart.js";
 import { visibleLine } from "../safe-text.ts";
 import { briefLabel } from "./bands.ts";
 import type { Curve, Panel, Point } from "./picture.ts";
-import { colours, font } from "./style.ts";
+import { type CanvasContext, colours, font } from "./style.ts";
 
 /**
  * Labels of bands and marks are in rows above the panel, labels of points beside their points. No two labels overlap.
  */
-
-type Context = Chart["ctx"];
 
 /** Where the values of a panel are, in pixels. */
 export interface PanelScales {
@@ -46,7 +43,7 @@ export interface MarkLabel {
  * highest free row from left to right and the others from right to left, so that no line crosses another's label on its
  * way down.
  */
-export function markLabels(ctx: Context, panel: Panel, scales: Pick<PanelScales, "x" | "area">): MarkLabel[] {
+export function markLabels(ctx: CanvasContext, panel: Panel, scales: Pick<PanelScales, "x" | "area">): MarkLabel[] {
   const width = scales.area.right - scales.area.left;
   // The labels of bands are cut rather than stacked so high that they squeeze the curves.
   const attempts = [1, 0.6, 0.4, 0.25].map((share) => labelsWithin(ctx, panel, scales, share * width));
@@ -55,7 +52,7 @@ export function markLabels(ctx: Context, panel: Panel, scales: Pick<PanelScales,
 }
 
 function labelsWithin(
-  ctx: Context,
+  ctx: CanvasContext,
   { marks = [], bands = [] }: Panel,
   { x, area }: Pick<PanelScales, "x" | "area">,
   bandWidth: number,
@@ -92,7 +89,7 @@ function labelsWithin(
 }
 
 /** A band's label begins with the kind of fault, and a mark's ends with its value. */
-function cutToWidth(ctx: Context, text: string, isBand: boolean, width: number): string {
+function cutToWidth(ctx: CanvasContext, text: string, isBand: boolean, width: number): string {
   const share = width / ctx.measureText(text).width;
   const length = Math.max(9, Math.floor(share * text.length) - 2);
   if (share >= 1 || length >= text.length) return text;
@@ -107,7 +104,11 @@ export function alignedLabel(label: MarkLabel, { x, area }: PanelScales): MarkLa
 }
 
 /** Labels, and the lines that lead down from them: those of bands to the band, those of marks across the panel. */
-export function drawMarkLabels(ctx: Context, { top, bottom, right: end }: Box, labels: readonly MarkLabel[]): void {
+export function drawMarkLabels(
+  ctx: CanvasContext,
+  { top, bottom, right: end }: Box,
+  labels: readonly MarkLabel[],
+): void {
   const rows = Math.max(...labels.map(({ row }) => row + 1));
   const topOf = ({ row }: MarkLabel) => top - (rows - row) * rowHeight;
   ctx.textAlign = "left";
@@ -138,7 +139,7 @@ export function drawMarkLabels(ctx: Context, { top, bottom, right: end }: Box, l
 }
 
 /** Writes labels beside their points where there is room. Earlier labels take precedence. */
-export function drawPointLabels(ctx: Context, { x, y, area }: PanelScales, { labels = [], curves }: Panel): void {
+export function drawPointLabels(ctx: CanvasContext, { x, y, area }: PanelScales, { labels = [], curves }: Panel): void {
   if (labels.length === 0) return;
   const sized = labels.map(({ text, radius, isMain, ...point }) => {
     ctx.font = isMain ? font(13, "bold") : font(12);

@@ -1,13 +1,12 @@
 import type { Chart } from "chart.js";
 import type { PanelScales } from "./labels.ts";
 import type { Curve, Point } from "./picture.ts";
-
-type Context = Chart["ctx"];
+import type { CanvasContext } from "./style.ts";
 
 export const keyWidth = 38;
 
 /** What stands for a curve in a legend, from its left end on. */
-export function drawKey(ctx: Context, curve: Curve, { x, y }: Point): void {
+export function drawKey(ctx: CanvasContext, curve: Curve, { x, y }: Point): void {
   const { look, kind, width = 2, radius = 0, area } = curve;
   ctx.save();
   ctx.strokeStyle = look.colour;
@@ -46,7 +45,7 @@ export function drawBarMarkers(chart: Chart, curves: readonly Curve[]): void {
 const markersPerLine = 3;
 
 /** A few markers along each line tell it from the others without colour. They are staggered, since lines coincide. */
-export function drawLineMarkers(ctx: Context, { x, y, area }: PanelScales, curves: readonly Curve[]): void {
+export function drawLineMarkers(ctx: CanvasContext, { x, y, area }: PanelScales, curves: readonly Curve[]): void {
   const lines = curves.filter(({ look, radius, kind }) => look.shape && !radius && kind !== "bars");
   const isInside = ({ x, y }: Point) => x >= area.left && x <= area.right && y >= area.top - 1 && y <= area.bottom + 1;
   for (const [index, curve] of lines.entries()) {
@@ -87,7 +86,7 @@ const outlines = {
   crossRot: [[0, 0], [-4, -4], [4, 4], [0, 0], [4, -4], [-4, 4]],
 } as const;
 
-function drawMarker(ctx: Context, { look: { colour, shape }, caveat }: Curve, { x, y }: Point): void {
+function drawMarker(ctx: CanvasContext, { look: { colour, shape }, caveat }: Curve, { x, y }: Point): void {
   ctx.beginPath();
   if (shape === undefined || shape.style === "circle") ctx.arc(x, y, 4, 0, 2 * Math.PI);
   else for (const [right, down] of outlines[shape.style]) ctx.lineTo(x + right, y + (shape.turn ? -down : down));

@@ -9,7 +9,16 @@ import { legendOf, legendTitleOf } from "./legend.ts";
 import { drawKey, keyWidth } from "./markers.ts";
 import { layOut, panelConfig } from "./panel.ts";
 import type { Curve, Picture } from "./picture.ts";
-import { colours, font, fontStack, graphGrid, graphLayoutWidth, maxGraphColumns, pictureSize } from "./style.ts";
+import {
+  type CanvasContext,
+  colours,
+  font,
+  fontStack,
+  graphGrid,
+  graphLayoutWidth,
+  maxGraphColumns,
+  pictureSize,
+} from "./style.ts";
 
 /** A wider picture is laid out at this width and magnified, so that it stays legible when shrunk to a column. */
 const layoutWidth = 680;
@@ -222,7 +231,7 @@ function drawPanels(chart: Chart, picture: Picture): void {
 }
 
 /** A part of a canvas, from its current origin on, that Chart.js takes for a whole one. */
-export function canvasPart(ctx: Chart["ctx"], width: number, height: number) {
+export function canvasPart(ctx: CanvasContext, width: number, height: number) {
   const nothing = () => {};
   // In a browser, Chart.js also treats it as an element.
   const element = {

@@ -4,14 +4,14 @@ import { type Extent, extentOf, formatOn, scaleOf } from "./axis.ts";
 import { alignedLabel, drawMarkLabels, drawPointLabels, markLabels, type PanelScales, rowHeight } from "./labels.ts";
 import { drawBarMarkers, drawLineMarkers } from "./markers.ts";
 import type { Curve, Panel, Point } from "./picture.ts";
-import { colours, font, fontStack } from "./style.ts";
+import { type CanvasContext, colours, font, fontStack } from "./style.ts";
 
 /** All vertical axes are at least as wide, so that panels below each other are aligned. */
 const axisWidth = 76;
 const rightMargin = 18;
 
 /** A panel with its layout, which has to be known before drawing: the rows of labels reduce its height. */
-export function layOut(ctx: Chart["ctx"], panel: Panel, width: number) {
+export function layOut(ctx: CanvasContext, panel: Panel, width: number) {
   const [x, y] = (["x", "y"] as const).map((axis) => extentOf(panel[axis], valuesOn(panel, axis))) as [Extent, Extent];
   const area = { left: axisWidth, right: width - rightMargin, top: 0, bottom: 0 };
   const at = panel.x.logarithmic ? Math.log : (value: number) => value;
@@ -58,7 +58,8 @@ export function panelConfig({ panel, x, y, labels, titleLines }: ReturnType<type
       { x, y },
     ),
   );
-  const draw = (task: (ctx: Chart["ctx"], places: PanelScales, chart: Chart) => void) => (chart: Chart) => {
+  const withinScales = (curve: Curve) => ({ ...curve, points: curve.points.filter((one) => hasPlace(panel, one)) });
+  const draw = (task: (ctx: CanvasContext, places: PanelScales, chart: Chart) => void) => (chart: Chart) => {
     const place =
       (axis: "x" | "y", { unit }: Extent) =>
       (value: number) =>
@@ -107,16 +108,9 @@ export function panelConfig({ panel, x, y, labels, titleLines }: ReturnType<type
           drawBarMarkers(chart, curves);
           drawColumnValues(ctx, places, { ...panel, curves });
           for (const curve of curves) drawLowerBounds(ctx, places, curve);
-          drawLineMarkers(
-            ctx,
-            places,
-            curves.map((curve) => ({ ...curve, points: curve.points.filter((point) => hasPlace(panel, point)) })),
-          );
-          drawMarkLabels(
-            ctx,
-            places.area,
-            labels.map((label) => alignedLabel(label, places)),
-          );
+          drawLineMarkers(ctx, places, curves.map(withinScales));
+          const aligned = labels.map((label) => alignedLabel(label, places));
+          drawMarkLabels(ctx, places.area, aligned);
           drawPointLabels(ctx, places, panel);
         }),
       },
@@ -156,7 +150,7 @@ function datasetOf(curves: readonly Curve[], index: number, [xUnit, yUnit]: read
   } as ChartDataset;
 }
 
-function drawBands(ctx: Chart["ctx"], { x, area }: PanelScales, { bands = [] }: Panel): void {
+function drawBands(ctx: CanvasContext, { x, area }: PanelScales, { bands = [] }: Panel): void {
   for (const { from, to, colour } of bands) {
     ctx.fillStyle = colour ?? colours.band;
     ctx.globalAlpha = colour ? 0.2 : 1;
@@ -168,7 +162,7 @@ function drawBands(ctx: Chart["ctx"], { x, area }: PanelScales, { bands = [] }: 
 
 /** A line over each interval, with an arrow where it leaves the panel, or one shaded area. */
 function drawIntervals(
-  ctx: Chart["ctx"],
+  ctx: CanvasContext,
   { x, y, area }: PanelScales,
   { points, intervals = [], look, shaded, kind }: Curve,
 ): void {
@@ -208,7 +202,7 @@ function drawIntervals(
 }
 
 /** The range of each column in front of it, and its value above both where the neighbours leave room. */
-function drawColumnValues(ctx: Chart["ctx"], places: PanelScales, { curves, y: { quantity } }: Panel): void {
+function drawColumnValues(ctx: CanvasContext, places: PanelScales, { curves, y: { quantity } }: Panel): void {
   const { x, y, area } = places;
   ctx.save();
   Object.assign(ctx, { font: font(13), fillStyle: colours.ink, textAlign: "center", textBaseline: "bottom" });
@@ -229,13 +223,13 @@ function drawColumnValues(ctx: Chart["ctx"], places: PanelScales, { curves, y: {
   ctx.restore();
 }
 
-function clipTo(ctx: Chart["ctx"], { left, top, right, bottom }: PanelScales["area"]): void {
+function clipTo(ctx: CanvasContext, { left, top, right, bottom }: PanelScales["area"]): void {
   ctx.beginPath();
   ctx.rect(left, top, right - left, bottom - top);
   ctx.clip();
 }
 
-function drawLowerBounds(ctx: Chart["ctx"], { x, y, area }: PanelScales, { points, look, radius = 0 }: Curve): void {
+function drawLowerBounds(ctx: CanvasContext, { x, y, area }: PanelScales, { points, look, radius = 0 }: Curve): void {
   for (const point of points.filter(({ isLowerBound }) => isLowerBound)) {
     const [across, up] = [x(point.x), y(point.y)];
     if (!(across >= area.left && across <= area.right && up >= area.top && up <= area.bottom)) continue;
@@ -249,13 +243,13 @@ function drawLowerBounds(ctx: Chart["ctx"], { x, y, area }: PanelScales, { point
   }
 }
 
-function line(ctx: Chart["ctx"], from: readonly [number, number], to: readonly [number, number]): void {
+function line(ctx: CanvasContext, from: readonly [number, number], to: readonly [number, number]): void {
   ctx.moveTo(...from);
   ctx.lineTo(...to);
 }
 
 /** An arrowhead with its tip at a place and its two sides going back from there. */
-function arrow(ctx: Chart["ctx"], [x, y]: readonly [number, number], [right, down]: readonly [number, number]): void {
+function arrow(ctx: CanvasContext, [x, y]: readonly [number, number], [right, down]: readonly [number, number]): void {
   const length = 9;
   for (const side of [-0.5, 0.5])
     line(ctx, [x, y], [x + length * (right + side * down), y + length * (down + side * right)]);

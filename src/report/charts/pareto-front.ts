@@ -3,26 +3,19 @@
  * all on the front or all off it; items without a cost are never on it. Sorted by the first cost.
  */
 export function paretoFront<T>(items: readonly T[], costsOf: (item: T) => Costs): T[] {
-  const candidates = items
-    .map((item) => ({ item, costs: costsOf(item) }))
-    .filter((candidate): candidate is Candidate<T> => candidate.costs.every((cost) => cost !== null))
-    .sort(({ costs: [a, b] }, { costs: [c, d] }) => a - c || b - d);
+  const candidates = items.flatMap((item) => {
+    const [first, second] = costsOf(item);
+    return first === null || second === null ? [] : { item, first, second };
+  });
+  candidates.sort((a, b) => a.first - b.first || a.second - b.second);
   // In this order, an item can only be dominated by earlier ones: by the one with the lowest second cost so far.
-  const front: Candidate<T>[] = [];
+  const front: typeof candidates = [];
   for (const candidate of candidates) {
     const last = front.at(-1);
-    if (last === undefined || candidate.costs[1] < last.costs[1] || isEqual(candidate, last)) front.push(candidate);
+    const isEqual = candidate.first === last?.first && candidate.second === last.second;
+    if (last === undefined || candidate.second < last.second || isEqual) front.push(candidate);
   }
   return front.map(({ item }) => item);
 }
 
 type Costs = readonly [number | null, number | null];
-
-interface Candidate<T> {
-  readonly item: T;
-  readonly costs: readonly [number, number];
-}
-
-function isEqual({ costs: [a, b] }: Candidate<unknown>, { costs: [c, d] }: Candidate<unknown>): boolean {
-  return a === c && b === d;
-}

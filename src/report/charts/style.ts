@@ -1,3 +1,4 @@
+import type { Chart } from "chart.js";
 import type { Graph, Look, Picture, Shape } from "./picture.ts";
 
 /** The style that all charts share. Sizes in pixels. */
@@ -59,6 +60,8 @@ export const colours = {
   /** The colour of one run among several. */
   one: "rgba(70, 120, 165, 0.45)",
 } as const;
+
+export type CanvasContext = Chart["ctx"];
 
 export function font(size: number, weight: "" | "bold" | "italic" = ""): string {
   return `${weight} ${size}px ${fontStack}`.trim();
