@@ -91,6 +91,11 @@ export function shortList(items: readonly string[], limit: number, suffix = ""):
   return [items.slice(0, limit).join(", "), ...andMore(items, limit, suffix)].join(" ");
 }
 
+/** Joins the first `limit` items and hints at the rest: "a, b, c, …". */
+export function elidedList(items: readonly (string | number)[], limit: number, separator = ", "): string {
+  return (items.length > limit ? [...items.slice(0, limit), "…"] : items).join(separator);
+}
+
 /** "a, b and c"; of many items, the first three. */
 export function andList(items: readonly string[]): string {
   if (items.length > 4 || items.length < 2) return shortList(items, 3);

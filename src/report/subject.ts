@@ -3,7 +3,7 @@ import { namedPatterns } from "../measure/updates/measured-keys.ts";
 import { shippedIn } from "../scenario/protocol/registry.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { shortList } from "./format.ts";
+import { elidedList, shortList } from "./format.ts";
 import type { ReportedScenario } from "./run/reported-scenario.ts";
 import { visibleLine } from "./safe-text.ts";
 
@@ -18,7 +18,7 @@ export function formatSubject(scenarios: readonly Simulated[], except = ""): str
     field === except ? [] : [...new Set(scenarios.flatMap(of))],
   );
   const [releases, policies, overlays, ownTraffic, versions] = aspects.map((values) =>
-    [...values.slice(0, maxValues), ...(values.length > maxValues ? ["…"] : [])].join(" / "),
+    elidedList(values, maxValues, " / "),
   );
   return visibleLine(
     [
@@ -126,5 +126,5 @@ const maxSpans = 3;
 /** For the heading of a scorecard. */
 function formatWindows(scenarios: readonly Windowed[]): string {
   const spans = [...new Set(scenarios.map(formatSpan))];
-  return `measured ${[...spans.slice(0, maxSpans), ...(spans.length > maxSpans ? ["…"] : [])].join(" / ")}`;
+  return `measured ${elidedList(spans, maxSpans, " / ")}`;
 }

@@ -2,7 +2,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import type { Time } from "../../kernel/time.ts";
 import { formatCount } from "../../kernel/units.ts";
 import { prefixEntry } from "../../scenario/metrics/by-key.ts";
-import { andMore, countOf, shortList } from "../format.ts";
+import { andMore, countOf, elidedList, shortList } from "../format.ts";
 import { rowLabel } from "../scorecard/rows.ts";
 import { alignedTable } from "../text-table.ts";
 import { type Attribution, attribute } from "./attribution.ts";
@@ -95,9 +95,8 @@ export function detailName({ metric: { name } }: Change): string {
 }
 
 function formatDetails(details: readonly Change[]): string {
-  if (details.length === 0) return "";
-  const most = details.slice(0, 3).map((change) => `${detailName(change)} ${formatDifference(change)}`);
-  return ` (${most.join(", ")}${details.length > 3 ? ", …" : ""})`;
+  const changes = details.map((change) => `${detailName(change)} ${formatDifference(change)}`);
+  return changes.length === 0 ? "" : ` (${elidedList(changes, 3)})`;
 }
 
 /** The rows of the scorecard that changed noticeably, or else the other metrics that changed most; the largest change first. */

@@ -16,9 +16,7 @@ type Part = string | number | Markup | null | readonly Part[];
  * joined; null inserts nothing. Attributes must be in double quotes.
  */
 export function html(strings: TemplateStringsArray, ...parts: readonly Part[]): Markup {
-  return new Markup(
-    strings.map((text, index) => text + (index < parts.length ? markupOf(parts[index] ?? null) : "")).join(""),
-  );
+  return new Markup(String.raw({ raw: strings }, ...parts.map((part) => markupOf(part ?? null))));
 }
 
 function markupOf(part: Part): string {

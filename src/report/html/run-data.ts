@@ -51,16 +51,9 @@ export function packRunData(name: string, { seed, measurements }: ReportedRun, r
     keys: measurements.dissemination.keys ?? null,
     overlay: scenarioOfSeed(scenario, seed).cluster.overlay ?? null,
   };
-  const columns: Record<RunDataColumn, readonly number[]> = {
-    infos,
-    stamps,
-    identity,
-    envelope,
-    wire,
-    sentPerNode: bytes.sentPerNode,
-    receivedPerNode: bytes.receivedPerNode,
-  };
-  return packData(header, columns);
+  const { sentPerNode, receivedPerNode } = bytes;
+  const columns = { infos, stamps, identity, envelope, wire, sentPerNode, receivedPerNode };
+  return packData(header, columns satisfies Record<RunDataColumn, readonly number[]>);
 }
 
 /** The columns that the first picture of a page does not need: nearly all of its bytes. */

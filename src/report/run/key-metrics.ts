@@ -1,6 +1,7 @@
+import { hasSeveralSites } from "../../scenario/cluster/settings.ts";
 import { isOf, metricByName } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
-import { crossSiteMetric, spansSites, withParts } from "../cross-site.ts";
+import { crossSiteMetric, withParts } from "../cross-site.ts";
 import { absentMetric, describeMetric } from "../format.ts";
 import { isPending, type Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
@@ -43,7 +44,7 @@ export const keyMetrics: ReadonlySet<string> = new Set([
 
 /** Without faults there is nothing to detect, and nothing to recover from. */
 export function isKeyMetric(name: string, scenario: ReportedScenario): boolean {
-  if (name === crossSiteMetric) return spansSites(scenario);
+  if (name === crossSiteMetric) return hasSeveralSites(scenario.cluster.places);
   const isOfFaults = isOf(name, "detection", "recovery");
   return keyMetrics.has(name) && isApplicable(name, scenario) && (scenario.faults.length > 0 || !isOfFaults);
 }

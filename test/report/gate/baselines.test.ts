@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { inputLines, thresholdLines } from "../../../src/report/check/baseline.ts";
 import { compareToBaseline, misfitOf, seedsToCheck } from "../../../src/report/check/baseline-comparison.ts";
 import { parseBaselineTable, serializeBaselineTable, shortRecord } from "../../../src/report/check/baseline-table.ts";
-import { inputLines, thresholdLines } from "../../../src/report/check/baseline-text.ts";
 import { changedInputs, changedKeys, sectionDigests } from "../../../src/report/check/inputs.ts";
 import { gateRecord } from "../../../src/report/check/threshold/gate.ts";
 import { reportedScenario } from "../../../src/report/run/reported-scenario.ts";

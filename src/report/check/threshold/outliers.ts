@@ -25,50 +25,43 @@ export function outliersOf(metric: RecordedMetric, threshold: number, before: Ru
   // Nothing is worse than a seed that never finished.
   if (before.some((run) => isUnfinished(run, name))) return [];
   const sign = signOf(metric);
-  const seen = rangeOf(valuesOf(before, name).map((value) => sign * value));
-  const limit = limitOf(metric, threshold, seen, before, after);
+  const recorded = valuesOf(before, name).map((value) => sign * value);
+  const limit = limitOf(metric, threshold, recorded, before, after);
   return after
     .filter((run) => isUnfinished(run, name) || sign * (finiteValue(run, name) ?? 0) > limit)
     .map((run) => ({
       seed: run.seed,
       value: finiteValue(run, name),
       isCensored: isCensored(run, name),
-      worstRecorded: sign * seen.worst,
+      worstRecorded: sign * highestOf(recorded),
     }));
 }
 
-/** The extremes of values that are signed so that higher is worse. */
-interface Range {
-  readonly best: number;
-  readonly worst: number;
-}
-
-function rangeOf(values: readonly number[]): Range {
-  return {
-    best: values.reduce((a, b) => Math.min(a, b), Infinity),
-    worst: values.reduce((a, b) => Math.max(a, b), -Infinity),
-  };
-}
-
+/** `recorded`: the baseline's values, signed so that higher is worse. */
 function limitOf(
   { name, unit, worse }: RecordedMetric,
   threshold: number,
-  seen: Range,
+  recorded: readonly number[],
   before: Runs,
   after: Runs,
 ): number {
-  const beyond = (worst: number, share: number) =>
-    worst + Math.max(Math.max(share, threshold) * Math.abs(worst), worst - seen.best);
+  const best = recorded.reduce((a, b) => Math.min(a, b), Infinity);
+  const worst = highestOf(recorded);
+  const beyond = (end: number, share: number) => end + Math.max(Math.max(share, threshold) * Math.abs(end), end - best);
   // A share is far off long before it has halved, unless one unlucky node is all that a run of few updates missed.
   const isBadLuck = name === "dissemination.delivered" && losesLittle(after);
-  if (worse === "lower" && unit === "share" && !isBadLuck) return beyond(seen.worst, 0);
+  if (worse === "lower" && unit === "share" && !isBadLuck) return beyond(worst, 0);
   // A count of rare events varies by about its square root.
-  if (unit === "count") return beyond(seen.worst, 0.5) + 5 * Math.sqrt(Math.abs(seen.worst) + 1);
-  if (unit !== "ns") return beyond(seen.worst, 0.5);
+  if (unit === "count") return beyond(worst, 0.5) + 5 * Math.sqrt(Math.abs(worst) + 1);
+  if (unit !== "ns") return beyond(worst, 0.5);
   // Times jump by whole retry intervals, to modes that no recorded seed may have met. A median's modes do show in its
   // single samples; other times have no safe limit.
-  const slowest = rangeOf(valuesOf(before, maximumOf(name))).worst;
-  return slowest > seen.worst ? beyond(slowest, 0.5) : Number.POSITIVE_INFINITY;
+  const slowest = highestOf(valuesOf(before, maximumOf(name)));
+  return slowest > worst ? beyond(slowest, 0.5) : Number.POSITIVE_INFINITY;
+}
+
+function highestOf(values: readonly number[]): number {
+  return values.reduce((a, b) => Math.max(a, b), -Infinity);
 }
 
 /** The metric that bounds a median or interquartile mean: the maximum over all keys. Others just lose their kind. */

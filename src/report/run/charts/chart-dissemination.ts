@@ -64,14 +64,9 @@ function delayAxis(runs: readonly Measurements[]): ChartAxis & { readonly from: 
   const times = runs.flatMap(({ dissemination }) => dissemination.cdf.map(({ time }) => time));
   const to = times.reduce((a, b) => Math.max(a, b), 0);
   const shortest = times.reduce((least, time) => (time > 0 ? Math.min(least, time) : least), to);
-  const typical = Math.max(...runs.map((run) => arrivalTime(run, 0.5) ?? 0));
-  const logarithmic = to > 10 * typical && to > 10 * shortest;
+  const medians = runs.map(({ dissemination }) => dissemination.cdf.find(({ share }) => share >= 0.5)?.time ?? 0);
+  const logarithmic = to > 10 * Math.max(...medians) && to > 10 * shortest;
   return { title: "time since publication", quantity: "ns", logarithmic, from: logarithmic ? shortest : 0, to };
-}
-
-/** Time within which that share of the arrivals happened. */
-function arrivalTime({ dissemination: { cdf } }: Measurements, share: number): number | null {
-  return cdf.find((point) => point.share >= share)?.time ?? null;
 }
 
 /**

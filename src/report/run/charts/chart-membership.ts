@@ -56,18 +56,10 @@ function membershipCurve({ membership: { series } }: Measurements, end: number):
 /** Losses of one run are named while they are few. */
 function marksOf(runs: readonly Measurements[]): Mark[] {
   const changes = runs.length === 1 ? runs.flatMap(({ membership }) => membership.changes) : [];
-  return [
-    ...markAt(
-      runs.map(({ membership }) => membership.time),
-      // The scorecard's time then counts from the late start, and the axis does not.
-      runs.some(({ membership }) => membership.lateStart) ? "complete at" : rowLabel("membership.time"),
-    ),
-    ...(changes.length > 4
-      ? []
-      : changes.flatMap(({ time, complete }) => markAt([time], complete ? "regained" : "lost"))),
-    ...markAt(
-      runs.map(({ settled }) => settled.time),
-      "settled",
-    ),
-  ];
+  const completions = runs.map(({ membership }) => membership.time);
+  const settlings = runs.map(({ settled }) => settled.time);
+  // The scorecard's time then counts from the late start, and the axis does not.
+  const label = runs.some(({ membership }) => membership.lateStart) ? "complete at" : rowLabel("membership.time");
+  const ofChanges = changes.flatMap(({ time, complete }) => markAt([time], complete ? "regained" : "lost"));
+  return [...markAt(completions, label), ...(changes.length > 4 ? [] : ofChanges), ...markAt(settlings, "settled")];
 }

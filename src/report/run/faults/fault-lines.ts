@@ -92,15 +92,13 @@ function formatAllHit(struck: readonly FaultMeasurement[], scenario: ReportedSce
     );
   };
   // Faults that differ only in their nodes read alike for any one node.
-  const forms = struck.map((one) => wordsWith(one, [1]));
-  const distinct = [...new Set(forms)];
-  const named = distinct.slice(0, distinct.length > maxNamed ? 1 : maxNamed).map((form) => {
-    const alike = struck.filter((_, index) => forms[index] === form);
+  const forms = [...Map.groupBy(struck, (one) => wordsWith(one, [1])).values()];
+  const named = forms.slice(0, forms.length > maxNamed ? 1 : maxNamed).map((alike) => {
     const nodes = [...new Set(alike.flatMap(({ impact }) => impact?.nodes ?? []))];
     const inTurn = alike.some(({ impact }) => impact?.nodes.length !== nodes.length) ? " in turn" : "";
     return wordsWith(assertDefined(alike[0]), nodes) + inTurn;
   });
-  return named.join(", ") + (named.length < distinct.length ? " and similar faults" : "");
+  return named.join(", ") + (named.length < forms.length ? " and similar faults" : "");
 }
 
 interface ImpactText {

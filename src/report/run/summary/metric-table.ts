@@ -1,10 +1,9 @@
 import { minSeedsForInterval } from "../../../measure/stats/statistics.ts";
-import type { Metric } from "../../../scenario/metrics/metric.ts";
 import { labelOf } from "../../../scenario/metrics/wording.ts";
-import { absentMetric, describeMetric, formatMetric } from "../../format.ts";
+import { absentMetric, describeMetric, elidedList, formatMetric } from "../../format.ts";
 import { metricNamed } from "../../metric-named.ts";
 import { rowLabel } from "../../scorecard/rows.ts";
-import { isKeyMetric, keyMetrics } from "../key-metrics.ts";
+import { formatTypical, isKeyMetric, keyMetrics } from "../key-metrics.ts";
 import { isPending, type Replication, type Report } from "../report.ts";
 
 /** The headings, and a row for each key metric that is not among the `shown`. */
@@ -14,7 +13,7 @@ export function keyMetricTable(report: Report, shown: readonly (string | null)[]
     .map(metricNamed);
   const rows = metrics.map((metric) => [
     rowLabel(metric.name) === metric.name ? labelOf(metric) : rowLabel(metric.name),
-    ...metricCells(report, metric),
+    ...metricCells(report, metric.name),
   ]);
   return [
     // The scorecard has rows of the same names for the time before a fault.
@@ -31,18 +30,14 @@ export function metricHeadings({ runs }: Report): string[] {
 }
 
 /** A metric's value, or its statistics if there are several seeds. */
-export function metricCells(report: Report, metric: Pick<Metric, "name" | "unit">): readonly string[] {
-  const { runs, replications } = report;
-  const { name } = metric;
-  if (isPending(name, report)) return [absentMetric("")];
-  if (runs.length === 1)
-    return [describeMetric(metric, runs[0]?.metrics[name] ?? null, runs[0]?.censored?.includes(name))];
-  const replication = replications.find((candidate) => candidate.name === name);
+export function metricCells(report: Report, name: string): readonly string[] {
+  if (report.runs.length === 1 || isPending(name, report)) return [formatTypical(report, name)];
+  const replication = report.replications.find((candidate) => candidate.name === name);
   return replication === undefined ? [] : formatReplication(replication);
 }
 
 function formatReplication({ name, unit, over, missing }: Replication): string[] {
-  const seeds = missing.length === 0 ? "" : seedList(missing);
+  const seeds = elidedList(missing, 3);
   if (over === null) return [absentMetric(name), "", seeds === "" ? "" : `all ${missing.length} seeds`];
   const metric = (value: number, statistic: "mean" | "median" | "worst") =>
     describeMetric({ name, unit }, value, over.censored?.includes(statistic));
@@ -55,8 +50,4 @@ function formatReplication({ name, unit, over, missing }: Replication): string[]
     metric(over.mean, "mean") + (half === 0 ? "" : ` ± ${formatMetric(half, unit)}`),
     seeds === "" ? worst : `${absentMetric(name)} (${seeds})`,
   ];
-}
-
-function seedList(seeds: readonly number[]): string {
-  return seeds.length > 3 ? `${seeds.slice(0, 3).join(", ")}, …` : seeds.join(", ");
 }

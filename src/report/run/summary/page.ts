@@ -171,7 +171,7 @@ function allMetrics(report: Report): Markup {
 <thead><tr><th scope="col">metric</th>${metricHeadings(report).map((column) => html`<th scope="col" class="number">${column}</th>`)}<th scope="col">name</th></tr></thead>
 <tbody>${rows.map(
     ({ name, unit, label }) =>
-      html`<tr class="${isKeyMetric(name, scenario) ? "key" : "more"}"><th scope="row">${labelOf({ name, unit, label })}</th>${metricCells(report, { name, unit }).map((cell) => html`<td class="number">${cell}</td>`)}<td><code>${name}</code></td></tr>\n`,
+      html`<tr class="${isKeyMetric(name, scenario) ? "key" : "more"}"><th scope="row">${labelOf({ name, unit, label })}</th>${metricCells(report, name).map((cell) => html`<td class="number">${cell}</td>`)}<td><code>${name}</code></td></tr>\n`,
   )}</tbody></table></div>`;
 }
 

@@ -1,5 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
-import { sum, sumBy } from "../../../kernel/sum.ts";
+import { maxOrNull, sum, sumBy } from "../../../kernel/sum.ts";
 import { formatCount, formatDuration, formatPercent } from "../../../kernel/units.ts";
 import type { Measurements, ViewCounts } from "../../../measure/measurements.ts";
 import { membershipShare } from "../../../measure/metrics/metric-values.ts";
@@ -24,10 +24,7 @@ export function runHeading(report: Report): string {
 
 export function runMethod({ scenario, runs }: Report): string {
   // An interrupt, or the test that drives a run, may end it early.
-  const duration = runs.reduce(
-    (last, { measurements }) => Math.max(last, measurements.endTime),
-    scenario.measure.from ?? 0,
-  );
+  const duration = maxOrNull([scenario.measure.from, ...runs.map(({ measurements }) => measurements.endTime)]) ?? 0;
   return formatMethod([{ ...scenario, duration }], formatKeys(runs));
 }
 
@@ -47,12 +44,11 @@ export function formatMeasuredSpan(...reports: readonly Pick<Report, "scenario" 
 
 /** What a reader must know before trusting the numbers. */
 export function warningRows(report: Report): Row[] {
-  const late = formatLateRuns(report);
   const interruption = formatInterruption(report);
   return [
-    ...(interruption === null ? [] : [["INTERRUPTED", `${interruption}; no verdicts`] as const]),
+    ...presentRows({ INTERRUPTED: interruption && `${interruption}; no verdicts` }),
     ...(report.failed ?? []).map(({ seed, reason }): Row => ["INCOMPLETE", `seed ${seed} failed: ${reason}`]),
-    ...(late === null ? [] : [["DOES NOT COUNT", late] as const]),
+    ...presentRows({ "DOES NOT COUNT": formatLateRuns(report) }),
   ];
 }
 

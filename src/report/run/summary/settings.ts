@@ -1,4 +1,3 @@
-import type { Duration } from "../../../kernel/time.ts";
 import { formatBytes, formatDuration, formatPercent, formatRate } from "../../../kernel/units.ts";
 import { namesOf } from "../../../measure/faults/fault-words.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
@@ -70,13 +69,11 @@ function formatJoin(join: Join, hasDns: boolean): string {
 
 /** Nodes that know the same stand together; where almost all differ, the list of each is in report.json. */
 function formatLists(lists: readonly (readonly number[])[]): string {
-  const same = new Map<string, number[]>();
-  for (const [index, list] of lists.entries()) {
-    const known = list.length === 0 ? "nobody" : nodes(list);
-    same.getOrInsert(known, []).push(index + 1);
-  }
+  const known = lists.map((list) => (list.length === 0 ? "nobody" : nodes(list)));
+  const ids = lists.map((_, index) => index + 1);
+  const same = Map.groupBy(ids, (id) => known[id - 1]);
   if (same.size > 8) return "each knows a list of its own";
-  return [...same].map(([known, ids]) => `${nodes(ids)} ${ids.length === 1 ? "knows" : "know"} ${known}`).join(", ");
+  return [...same].map(([whom, who]) => `${nodes(who)} ${who.length === 1 ? "knows" : "know"} ${whom}`).join(", ");
 }
 
 function network(scenario: ReportedScenario): string {
@@ -184,13 +181,8 @@ function formatJitter(jitter: JitterSettings): string {
 
 function processing({ processing, processor, cores = 1, order }: ReportedScenario["host"]): string {
   const { message, info, wakeUp, wakeDelay, stream } = processing;
-  const costs: [Duration, string][] = [
-    [message, "a message"],
-    [info, "an info"],
-    [wakeUp, "a wake-up"],
-    [stream, "a stream"],
-  ];
-  const spent = costs.filter(([cost]) => cost > 0).map(([cost, what]) => `${formatDuration(cost)} ${what}`);
+  const costs = { "a message": message, "an info": info, "a wake-up": wakeUp, "a stream": stream };
+  const spent = Object.entries(costs).flatMap(([what, cost]) => (cost > 0 ? `${formatDuration(cost)} ${what}` : []));
   const delay = wakeDelay > 0 ? `, loops waiting ${formatDuration(wakeDelay)} for a thread` : "";
   return `processing ${spent.length === 0 ? "takes no time" : spent.join(", ")}${delay}${formatProcessors(processor, cores)}${order === "go" ? ", in Go's order" : ""}`;
 }
