@@ -76,11 +76,8 @@ function foundRuns(
       // With this engine, another key means other settings, such as a changed table of latencies.
       if (engine === engineVersion() || entry.source !== source || byKey.has(key)) continue;
       const run = byPoint.get(JSON.stringify([entry.point, entry.seed]));
-      if (run !== undefined)
-        found.set(
-          run,
-          foreignRun(engine, entry, () => reader.read(key)),
-        );
+      const readAgain = () => reader.read(key);
+      if (run !== undefined) found.set(run, foreignRun(engine, entry, readAgain));
     }
   }
   for (const run of runs) {

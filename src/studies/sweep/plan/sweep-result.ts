@@ -32,14 +32,14 @@ export function sweepResult(
 ): SweepResult {
   const { scenario, sweep } = study;
   const { points } = sweep;
-  // Points may differ in their protocols, but the runs of one point do not.
-  const firstRuns = points.flatMap((_, point) => {
-    for (const index of seeds.keys()) {
+  /** Reads each run only when it is asked for. */
+  const finishedAt = (point: number): IteratorObject<SweepRun> =>
+    seeds.values().flatMap((seed, index) => {
       const run = finished(assertDefined(runs[index * points.length + point]));
-      if (run !== null) return [run.metrics];
-    }
-    return [];
-  });
+      return run === null ? [] : [{ ...run, seed }];
+    });
+  // Points may differ in their protocols, but the runs of one point do not.
+  const firstRuns = points.flatMap((_, point) => [...finishedAt(point).take(1)]).map(({ metrics }) => metrics);
   const measured = firstRuns.flatMap((metrics) => dueMetrics(metrics));
   const kinds = kindsOfPoints(study, ofSubject);
   const metrics = sweep.metrics ?? usualMetrics(kinds, measured, firstRuns);
@@ -63,11 +63,7 @@ export function sweepResult(
     asked: sweep.metrics ?? undefined,
     added: scenario.scorecard,
     pricePerGB: scenario.network.pricePerGB,
-    runsOf: (point) =>
-      seeds.flatMap((seed, index) => {
-        const run = finished(assertDefined(runs[index * points.length + point]));
-        return run === null ? [] : [{ ...run, seed }];
-      }),
+    runsOf: (point) => [...finishedAt(point)],
     measured: [...new Set(measured)],
     failed,
     isInterrupted,

@@ -64,7 +64,7 @@ export function bestOf({ sweep, points }: SweepStatistics, contests: readonly Co
 }
 
 function hasChoice({ axes }: SweepResult): boolean {
-  return variedAxes(axes).some((axis) => !isEnvironment(assertDefined(axes[axis])));
+  return variedAxes(axes).some(({ axis }) => !isEnvironment(axis));
 }
 
 /** A metric with a limit only has to stay within it, so the others come first. Later ones break ties. */

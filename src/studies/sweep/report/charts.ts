@@ -95,10 +95,8 @@ function scatterPicture(statistics: SweepAnalysis, name: MetricName): Picture | 
 
 /** A cross at each place, with a count where there would be several. */
 function marksAt(places: readonly number[]): Mark[] {
-  return [...new Set(places)].map((x) => {
-    const count = places.filter((place) => place === x).length;
-    return { x, label: `${count}`, kind: "cross", colour: colours.second };
-  });
+  const counts = [...Map.groupBy(places, (x) => x)];
+  return counts.map(([x, { length }]) => ({ x, label: `${length}`, kind: "cross", colour: colours.second }));
 }
 
 /** Round numbers, since the levels are not. */

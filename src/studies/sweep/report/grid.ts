@@ -28,10 +28,16 @@ export function linesAlong({ axes, points }: Grid, axis: number): number[][] {
   return [...lines.values()].map((line) => line.sort((a, b) => level(a) - level(b)));
 }
 
-/** By number, the axes on which points differ, or all where there is but one level on each. */
-export function variedAxes(axes: readonly Axis[]): number[] {
-  const all = axes.map((_, index) => index);
-  const varied = all.filter((index) => assertDefined(axes[index]).levels.length > 1);
+/** An axis of the sweep with its number. */
+export interface Numbered {
+  readonly axis: Axis;
+  readonly index: number;
+}
+
+/** The axes on which points differ, or all where there is but one level on each. */
+export function variedAxes(axes: readonly Axis[]): Numbered[] {
+  const all = axes.map((axis, index) => ({ axis, index }));
+  const varied = all.filter(({ axis }) => axis.levels.length > 1);
   return varied.length === 0 ? all : varied;
 }
 

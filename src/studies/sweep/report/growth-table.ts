@@ -44,10 +44,12 @@ export function growthTables(analysis: SweepAnalysis): GrowthTable[] {
 function tablesAlong({ sweep, points, growths }: SweepAnalysis, along: number, isOverSizes: boolean): GrowthTable[] {
   const lines = linesAlong(sweep, along);
   if (lines.length === 0 || lines.length > maxColumns) return [];
-  const others = variedAxes(sweep.axes).filter((axis) => axis !== along);
-  const by = others.map((axis) => axisHeading(assertDefined(sweep.axes[axis]))).join(" · ");
+  const others = variedAxes(sweep.axes).filter(({ index }) => index !== along);
+  const by = others.map(({ axis }) => axisHeading(axis)).join(" · ");
   const names = lines.map(([first = 0]) =>
-    others.map((axis) => valueTitle(levelAt(sweep.axes, assertDefined(sweep.points[first]), axis).label)).join(" · "),
+    others
+      .map(({ index }) => valueTitle(levelAt(sweep.axes, assertDefined(sweep.points[first]), index).label))
+      .join(" · "),
   );
   const runs = points.flatMap((point) => point.runs);
   const axis = assertDefined(sweep.axes[along]);

@@ -1,4 +1,3 @@
-import { assertDefined } from "../../../kernel/assert.ts";
 import { countOf } from "../../../report/format.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
@@ -11,15 +10,15 @@ import type { SweepResult } from "./sweep.ts";
 /** `cluster.nodes 195 · version v2.1, delta`: where a point is on the axes that tell points apart. Null leaves one out. */
 export function formatPoint({ axes }: Pick<SweepResult, "axes">, levels: readonly (number | null)[]): string {
   return variedAxes(axes)
-    .filter((axis) => levels[axis] !== null)
-    .map((axis) => `${axes[axis]?.name} ${axes[axis]?.levels[levels[axis] ?? 0]?.label}`)
+    .filter(({ index }) => levels[index] !== null)
+    .map(({ axis, index }) => `${axis.name} ${axis.levels[levels[index] ?? 0]?.label}`)
     .join(" · ");
 }
 
 /** `195 · v2.1, delta`: the same without the names of the axes, for a legend that has them. */
 export function levelsLabel({ axes }: Pick<SweepResult, "axes">, levels: PointLevels): string {
   return variedAxes(axes)
-    .map((axis) => levelTitle(assertDefined(axes[axis]), levels[axis]))
+    .map(({ axis, index }) => levelTitle(axis, levels[index]))
     .join(" · ");
 }
 
