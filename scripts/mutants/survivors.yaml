@@ -21,9 +21,6 @@
   code: 1 + deviation * normal(random)
   to: 1 - deviation * normal(random)
   why: The normal distribution is symmetric.
-- file: src/kernel/event-queue.ts
-  line: "if (this.#size > fitInCache) this.#touch(first, end);"
-  why: Touching events only makes them fire faster.
 - file: src/kernel/scheduler.ts
   code: ++this.#atThisMoment >= maxAtOneMoment
   to: ++this.#atThisMoment > maxAtOneMoment
@@ -77,9 +74,6 @@
   line: "for (; pause > 0 && this.#size > initialWindow; pause -= timeout) this.#size /= 2;"
   why: The next line corrects a window that has become too small.
 - file: src/network/tcp/connection.ts
-  line: "return this.target.accept?.(end) ?? null;"
-  why: Only the compiler needs the check, since a host that is down has no connections.
-- file: src/network/tcp/connection.ts
   line: "this.#connectTimer?.cancel();"
   why: Only the compiler needs the check, since the timer is there until the connection is up.
 - file: src/network/tcp/connection.ts
@@ -104,18 +98,10 @@
   code: routeChanges === this.#routeChanges
   to: "false"
   why: The path is kept to save time; without a change, the same is found again.
-- file: src/network/tcp/transit.ts
-  code: packet.hop < path.length
-  to: packet.hop <= path.length
-  why: After the last queue, both ways post the packet at its arrival.
 - file: src/network/tcp/recovery.ts
   code: this.#random.uniform() < loss
   to: this.#random.uniform() <= loss
   why: A random number is hardly ever the bound itself.
-- file: src/node/compression/framed-length.ts
-  code: library === null
-  to: "false"
-  why: The library is there wherever the tests run.
 - file: src/network/tcp/stream.ts
   line: "if (this.handler === null) return false;"
   why: Only the compiler needs the check, since a host that is down has no connections.
@@ -140,9 +126,6 @@
   code: at + 1
   to: at - 1
   why: The byte before a stamp is its tag, which looks like the end of a short varint. Then protobufjs reads the stamp, only more slowly.
-- file: src/kernel/event-queue.ts
-  line: "if (isFull && this.#isCrowded()) this.#spread();"
-  why: When the opened slot is spread decides how fast events are sorted, not their order.
 - file: src/kernel/event-queue.ts
   line: "#events = noEvents(64 * blockSize);"
   why: An array that is too short grows when it is written to.
