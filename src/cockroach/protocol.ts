@@ -1,3 +1,4 @@
+import { countOf } from "../kernel/words.ts";
 import { cockroachDeclarations } from "../scenario/cockroach/registration.ts";
 import { cockroachSettings } from "../scenario/cockroach/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -50,5 +51,5 @@ function knowledgeOf({ outgoing, server, store }: TracedGossip, nodes: readonly 
     return `${connections.size} of ${connections.maxSize}${ids === "" ? "" : ` (${ids})`}`;
   };
   const ends = `${format(server.incoming)} incoming and ${format(outgoing)} outgoing connections`;
-  return `has infos of ${origins} ${origins === 1 ? "node" : "nodes"}, and ${ends}`;
+  return `has infos of ${countOf(origins, "node")}, and ${ends}`;
 }

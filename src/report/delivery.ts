@@ -2,9 +2,9 @@ import { sumBy } from "../kernel/sum.ts";
 import type { Duration } from "../kernel/time.ts";
 import { second } from "../kernel/time.ts";
 import { formatCount, formatDuration, formatPercent } from "../kernel/units.ts";
+import { countOf } from "../kernel/words.ts";
 import type { Measurements } from "../measure/measurements.ts";
 import type { MetricValues } from "../measure/metrics/metric-values.ts";
-import { countOf } from "./format.ts";
 import { percentDown } from "./run/verdicts.ts";
 
 type Runs = readonly { readonly metrics: MetricValues; readonly measurements?: Pick<Measurements, "neverDelivers"> }[];

@@ -1,10 +1,10 @@
 import { formatDuration } from "../kernel/units.ts";
+import { andList } from "../kernel/words.ts";
 import { formatIds } from "../scenario/cluster/node-words.ts";
 import { lastEffectOf } from "../scenario/faults/fault-end.ts";
 import { nounOf } from "../scenario/faults/kinds.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { NamedFault } from "./charts/bands.ts";
-import { andList } from "./format.ts";
 
 export interface PlannedFault extends NamedFault {
   /** The ids of the nodes that it hits, if the scenario lists them. */

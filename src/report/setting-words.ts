@@ -1,7 +1,7 @@
 // Settings in plain English, for the headings of sides and for sentences.
 
 import { parseDocument } from "yaml";
-import { andList } from "./format.ts";
+import { andList } from "../kernel/words.ts";
 
 /** A field's title, and how a sentence says a number of it (`#`) where "a title of #" would not do. */
 const fields: readonly (readonly [path: RegExp, title: string, phrase?: string])[] = [

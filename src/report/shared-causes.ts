@@ -1,4 +1,4 @@
-import { andList, countOf } from "./format.ts";
+import { andList, countOf } from "../kernel/words.ts";
 import { visibleLine } from "./safe-text.ts";
 
 /** A side of a comparison, or a point of a sweep. */

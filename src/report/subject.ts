@@ -1,9 +1,9 @@
 import { formatDuration } from "../kernel/units.ts";
+import { elidedList, shortList } from "../kernel/words.ts";
 import { namedPatterns } from "../measure/updates/measured-keys.ts";
 import { shippedIn } from "../scenario/protocol/registry.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { elidedList, shortList } from "./format.ts";
 import type { ReportedScenario } from "./run/reported-scenario.ts";
 import { visibleLine } from "./safe-text.ts";
 

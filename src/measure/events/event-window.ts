@@ -1,5 +1,6 @@
 import { second, type Time } from "../../kernel/time.ts";
 import { formatCount } from "../../kernel/units.ts";
+import { countOf } from "../../kernel/words.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Driver } from "../../simulation/driver.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
@@ -134,7 +135,7 @@ function describers(words: (effect: FaultEffect) => string): Describers {
 function formatInfo({ key, length, nodeId, hops, peerId, record }: TracedInfo): string {
   const from = peerId === 0 ? "" : `, from ${peerId}`;
   const made = `of node ${nodeId} at ${exactTime(Number(record.time))}`;
-  return `${shortened(key)}, ${length} B ${made}, ${hops} ${hops === 1 ? "hop" : "hops"}${from}`;
+  return `${shortened(key)}, ${length} B ${made}, ${countOf(hops, "hop")}${from}`;
 }
 
 function formatMessage(message: TracedMessage): string {

@@ -1,7 +1,7 @@
 import type { Time } from "../../kernel/time.ts";
+import { countOf } from "../../kernel/words.ts";
 import type { FaultMeasurement } from "../../measure/measurements.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { countOf } from "../format.ts";
 import type { Report } from "../run/report.ts";
 import { visibleLine } from "../safe-text.ts";
 import type { Band } from "./picture.ts";

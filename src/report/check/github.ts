@@ -1,4 +1,4 @@
-import { countOf } from "../format.ts";
+import { countOf } from "../../kernel/words.ts";
 import { visibleText } from "../safe-text.ts";
 import { type CheckedScenario, failsCheck, isFit, isTooNoisy, outcomeOf, type Recording, stateOf } from "./checked.ts";
 import { detailsOf } from "./details.ts";

@@ -1,10 +1,11 @@
 import XMLBuilder from "fast-xml-builder";
 import { assertDefined } from "../../kernel/assert.ts";
+import { countOf } from "../../kernel/words.ts";
 import { isOf, traitsOf } from "../../scenario/metrics/catalog.ts";
 import { formatRelative } from "../compare/change-words.ts";
 import type { Change } from "../compare/comparison.ts";
 import { comparisonRows } from "../compare/comparison-text.ts";
-import { countOf, describeMetric } from "../format.ts";
+import { describeMetric } from "../format.ts";
 import { allowanceAdvice } from "../health/defect.ts";
 import { visibleLine, visibleText } from "../safe-text.ts";
 import type { BaselineComparison } from "./baseline-comparison.ts";

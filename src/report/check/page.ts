@@ -1,10 +1,10 @@
+import { countOf } from "../../kernel/words.ts";
 import { type Blocks, box, command, htmlOf, pageOnly, paragraph, preformatted, section } from "../blocks/blocks.ts";
 import { scorecardBlocks } from "../blocks/scorecard.ts";
 import { code, htmlText, prose } from "../blocks/text.ts";
 import { changeTable } from "../compare/change-table.ts";
 import { bySize } from "../compare/comparison.ts";
 import type { MeanValue } from "../compare/mean-value.ts";
-import { countOf } from "../format.ts";
 import { html, type Markup } from "../html/markup.ts";
 import type { Page } from "../html/page.ts";
 import { type CheckedScenario, failsCheck, type Recording } from "./checked.ts";

@@ -1,7 +1,7 @@
+import { countOf } from "../../kernel/words.ts";
 import { wordingOf } from "../../scenario/metrics/wording.ts";
 import { type Block, box, folded, pageOnly, paragraph, table } from "../blocks/blocks.ts";
 import { code, styled } from "../blocks/text.ts";
-import { countOf } from "../format.ts";
 import { html } from "../html/markup.ts";
 import type { Change } from "./comparison.ts";
 import { changeCells } from "./comparison-text.ts";

@@ -1,6 +1,7 @@
 import { formatBytes, formatPercent } from "../../kernel/units.ts";
+import { countOf } from "../../kernel/words.ts";
 import type { Metric, MetricUnit } from "../../scenario/metrics/metric.ts";
-import { absentMetric, countOf, formatMean, formatMetric } from "../format.ts";
+import { absentMetric, formatMean, formatMetric } from "../format.ts";
 import { type Change, isUndecided } from "./comparison.ts";
 
 /** A value of a change, exact where a change of one would not show otherwise: `613,304,512 B`. */

@@ -1,8 +1,8 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import type { Time } from "../../kernel/time.ts";
 import { formatCount } from "../../kernel/units.ts";
+import { andMore, countOf, elidedList, shortList } from "../../kernel/words.ts";
 import { prefixEntry } from "../../scenario/metrics/by-key.ts";
-import { andMore, countOf, elidedList, shortList } from "../format.ts";
 import { rowLabel } from "../scorecard/rows.ts";
 import { alignedTable } from "../text-table.ts";
 import { type Attribution, attribute } from "./attribution.ts";

@@ -2,6 +2,7 @@
 
 import { mean, meanBy, sampleVariance, sumBy } from "../../kernel/sum.ts";
 import { formatCount, formatPercent } from "../../kernel/units.ts";
+import { shortList } from "../../kernel/words.ts";
 import { kindsWith, patternsOf } from "../../measure/metrics/kind-metrics.ts";
 import { isCensored, type RunMetrics } from "../../measure/metrics/metric-values.ts";
 import { pairBySeed } from "../../measure/stats/pair-by-seed.ts";
@@ -10,7 +11,7 @@ import { kindIn, ofAllKinds } from "../../scenario/metrics/by-key.ts";
 import { gaugeIn, isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
 import { wildcard } from "../../scenario/wildcard.ts";
 import { formatShare } from "../delivery.ts";
-import { formatMean, shortList } from "../format.ts";
+import { formatMean } from "../format.ts";
 import type { SeededRun } from "../scorecard/rule.ts";
 
 /** A duty in which one side clearly fell short of another. */

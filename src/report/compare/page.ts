@@ -1,5 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { formatDuration } from "../../kernel/units.ts";
+import { countOf } from "../../kernel/words.ts";
 import {
   type Block,
   type Blocks,
@@ -18,7 +19,6 @@ import {
 } from "../blocks/blocks.ts";
 import { scorecardBlocks } from "../blocks/scorecard.ts";
 import { code, strong } from "../blocks/text.ts";
-import { countOf } from "../format.ts";
 import { figuresBlock, type PageFigures } from "../html/figures-block.ts";
 import { html } from "../html/markup.ts";
 import type { Page } from "../html/page.ts";

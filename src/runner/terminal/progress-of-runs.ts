@@ -1,4 +1,4 @@
-import { countOf } from "../../report/format.ts";
+import { countOf } from "../../kernel/words.ts";
 import { visibleText } from "../../report/safe-text.ts";
 import { isProgram } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";

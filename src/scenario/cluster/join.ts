@@ -1,3 +1,4 @@
+import { countOf } from "../../kernel/words.ts";
 import { messageMarks } from "../message-marks.ts";
 import type { ReadFileAt } from "../named-file.ts";
 import type { Problems } from "../problems.ts";
@@ -112,7 +113,7 @@ function listsInFile(readFileAt: ReadFileAt, names: NodeNames): List[] {
     const several = find(known) >= 0 ? [known] : known.split(/[\s,;]+/).filter((text) => !/^[-–—]?$/.test(text));
     list.knows = [...new Set([...list.knows, ...several.flatMap((text) => idsOf(row, "knows", text))])];
   }
-  source.note(`${table.describe()}; ${found.size} ${found.size === 1 ? "list" : "lists"}`, table.remarks());
+  source.note(`${table.describe()}; ${countOf(found.size, "list")}`, table.remarks());
   return [...found.values()];
 }
 

@@ -1,4 +1,5 @@
 import { formatPercent } from "../../kernel/units.ts";
+import { countOf } from "../../kernel/words.ts";
 import { defaults } from "../defaults.ts";
 import {
   barabasiAlbert,
@@ -138,7 +139,7 @@ const oneLevel = {
     example: "links: 2",
     mostEdges: ({ links }, { count }) => links * Math.max(0, count - links),
     edges: ({ links }, { count, random }) => barabasiAlbert(count, links, random.fork("graph 1")),
-    words: ({ links }) => `scale-free graph with ${links} link${links === 1 ? "" : "s"} per new node`,
+    words: ({ links }) => `scale-free graph with ${countOf(links, "link")} per new node`,
   }),
   "spanning-tree": defineShape({
     description: "A minimum spanning tree by round-trip time. Equally distant nodes form a star.",

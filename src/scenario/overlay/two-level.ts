@@ -1,5 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { sumBy } from "../../kernel/sum.ts";
+import { countOf } from "../../kernel/words.ts";
 import { defaults } from "../defaults.ts";
 import type { Edge } from "../sites/graph-shapes.ts";
 import { show } from "../written.ts";
@@ -44,7 +45,7 @@ export function twoLevel<Table extends ShapeTable>(table: Table) {
         edges().map(([a, b]): Edge => [assertDefined(nodes[a]), assertDefined(nodes[b])]),
       ),
     words: ({ within, between, gateways }) =>
-      `${formatLevel(within)} within sites and ${formatLevel(between)} between them, with ${gateways} gateway${gateways === 1 ? "" : "s"} per site`,
+      `${formatLevel(within)} within sites and ${formatLevel(between)} between them, with ${countOf(gateways, "gateway")} per site`,
   });
 }
 

@@ -1,6 +1,6 @@
 import { sumBy } from "../../kernel/sum.ts";
 import { exactDuration } from "../../kernel/units.ts";
-import { countOf } from "../../report/format.ts";
+import { countOf } from "../../kernel/words.ts";
 import { visibleText } from "../../report/safe-text.ts";
 import type { DeployedGroup, ReadConfiguration } from "./memberlist/configuration.ts";
 import { formatPlace } from "./memberlist/entry.ts";

@@ -1,12 +1,12 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { second } from "../../kernel/time.ts";
 import { formatCount, formatDuration } from "../../kernel/units.ts";
+import { countOf } from "../../kernel/words.ts";
 import { measure } from "../../measure/measure.ts";
 import { recorder } from "../../measure/recording/recorder.ts";
 import { maxCurvePoints } from "../../measure/updates/convergence-curves.ts";
 import { formatLoss } from "../../report/compare/delivery-gap.ts";
 import { seriesOf } from "../../report/compare/drawn-runs.ts";
-import { countOf } from "../../report/format.ts";
 import { packRunData } from "../../report/html/run-data.ts";
 import { whyUnconverged } from "../../report/run/causes/causes.ts";
 import { incidentsOf } from "../../report/run/faults/incidents.ts";

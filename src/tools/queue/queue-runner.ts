@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { UserError } from "../../kernel/user-error.ts";
+import { countOf } from "../../kernel/words.ts";
 import { engineVersion } from "../../runner/jobs/engine-version.ts";
 import type { SweepJob, SweepRunner } from "../../runner/jobs/sweep-runner.ts";
 import type { OnProgress, RunSummary } from "../../runner/threads/simulator.ts";
@@ -155,6 +156,6 @@ function missingWorkers(workers: readonly Participant[], engine: string, shown: 
     return `no worker is connected to ${shown}; "gossipsim worker --queue ${shown}" starts one, on any machine`;
   }
   const versions = [...new Set(workers.map((worker) => worker.engine))].sort().join(", ");
-  const count = workers.length === 1 ? "1 worker" : `${workers.length} workers`;
+  const count = countOf(workers.length, "worker");
   return `${count} of another version (${versions}) connected, none of this (${engine}): runs wait for workers of exactly the same version`;
 }

@@ -6,7 +6,7 @@ import { Remarks } from "../../cli/remarks.ts";
 import type { PageChoice } from "../../cli/report-options.ts";
 import { assertDefined } from "../../kernel/assert.ts";
 import { UserError } from "../../kernel/user-error.ts";
-import { countOf } from "../../report/format.ts";
+import { countOf } from "../../kernel/words.ts";
 import { renderPage, renderSummary } from "../../report/html/page.ts";
 import { writeJson } from "../../report/json.ts";
 import { visibleText } from "../../report/safe-text.ts";

@@ -1,5 +1,6 @@
 import { mean } from "../../../kernel/sum.ts";
 import { formatDuration } from "../../../kernel/units.ts";
+import { countOf } from "../../../kernel/words.ts";
 import type { Measurements } from "../../../measure/measurements.ts";
 import { withKindMetrics } from "../../../measure/metrics/kind-metrics.ts";
 import { median, quantile } from "../../../measure/stats/statistics.ts";
@@ -9,7 +10,6 @@ import { colours } from "../../charts/style.ts";
 import { wholeRunLabel } from "../../charts/whole-run.ts";
 import { endApart, overSeeds } from "../../compare/curve-panels.ts";
 import { meanValueOf } from "../../compare/mean-value.ts";
-import { countOf } from "../../format.ts";
 import { metricNamed } from "../../metric-named.ts";
 import { rowLabel } from "../../scorecard/rows.ts";
 import { formatSubject } from "../../subject.ts";

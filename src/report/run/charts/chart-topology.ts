@@ -1,11 +1,11 @@
 import { formatCount, formatDuration } from "../../../kernel/units.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { linkPairs, maxTopologyNodes, pathOf, type TopologyMeasurement } from "../../../measure/members/topology.ts";
 import { siteLayout } from "../../../measure/recording/site-layout.ts";
 import type { SampleUpdate } from "../../../measure/spread/sample-update.ts";
 import { regionNameOf } from "../../../scenario/network/regions.ts";
 import { graphLayout, type UnplacedGraph } from "../../charts/graph-layout.ts";
 import type { DrawnNode, Graph, GraphLink, Picture } from "../../charts/picture.ts";
-import { countOf } from "../../format.ts";
 import { visibleLine } from "../../safe-text.ts";
 import type { Layout } from "../../web/layout.ts";
 import type { Report } from "../report.ts";

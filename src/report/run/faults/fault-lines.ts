@@ -1,10 +1,11 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatDuration } from "../../../kernel/units.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { formatEffect, namesOf } from "../../../measure/faults/fault-words.ts";
 import { bytesTolerance, detectionsOf, type FaultImpact, type Reaction } from "../../../measure/impact/fault-impact.ts";
 import type { FaultMeasurement } from "../../../measure/measurements.ts";
 import { faultSeries } from "../../../scenario/faults/series.ts";
-import { countOf, formatMetric } from "../../format.ts";
+import { formatMetric } from "../../format.ts";
 import type { Report, ReportedRun } from "../report.ts";
 import type { ReportedScenario } from "../reported-scenario.ts";
 import { formatSeries } from "./format-fault.ts";

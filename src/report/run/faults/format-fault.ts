@@ -1,8 +1,9 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatDuration, formatPercent, formatPpm, formatRate } from "../../../kernel/units.ts";
+import { countOf } from "../../../kernel/words.ts";
 import type { Names } from "../../../measure/faults/fault-words.ts";
 import type { Affected, Fault, LinkReach } from "../../../scenario/faults/settings.ts";
-import { countOf, formatQuantity } from "../../format.ts";
+import { formatQuantity } from "../../format.ts";
 
 /** What goes wrong, and when, in a clause: `at 10 s a crash of node 3, back 8 s later`. */
 function formatFault(fault: Fault, names: Names): string {

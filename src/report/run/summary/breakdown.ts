@@ -1,13 +1,14 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { sumBy } from "../../../kernel/sum.ts";
 import { formatBytes, formatCount, formatDuration } from "../../../kernel/units.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { isCockroachRun, type Measurements } from "../../../measure/measurements.ts";
 import { membershipTime } from "../../../measure/metrics/metric-values.ts";
 import type { Summary } from "../../../measure/stats/statistics.ts";
 import { isApplicable } from "../../../scenario/metrics/meaning.ts";
 import { type Block, type Blocks, definitions, paragraph, section, subsection, table } from "../../blocks/blocks.ts";
 import { code, prose, strong, type Text } from "../../blocks/text.ts";
-import { countOf, formatStatistic, shareOf } from "../../format.ts";
+import { formatStatistic, shareOf } from "../../format.ts";
 import type { Report } from "../report.ts";
 import { byteComponents } from "./rows.ts";
 import { detailRows } from "./terminal.ts";

@@ -1,6 +1,6 @@
 import { formatBytes, formatDuration } from "../../../kernel/units.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
-import { countOf } from "../../format.ts";
 import type { ReportedReplay } from "../reported-scenario.ts";
 
 /**

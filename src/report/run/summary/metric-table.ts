@@ -1,6 +1,7 @@
+import { elidedList } from "../../../kernel/words.ts";
 import { minSeedsForInterval } from "../../../measure/stats/statistics.ts";
 import { labelOf } from "../../../scenario/metrics/wording.ts";
-import { absentMetric, describeMetric, elidedList, formatMetric } from "../../format.ts";
+import { absentMetric, describeMetric, formatMetric } from "../../format.ts";
 import { metricNamed } from "../../metric-named.ts";
 import { rowLabel } from "../../scorecard/rows.ts";
 import { formatTypical, isKeyMetric, keyMetrics } from "../key-metrics.ts";

@@ -1,5 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatCount } from "../../../kernel/units.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { worstCrash } from "../../../measure/faults/worst-crash.ts";
 import { type DiameterBounds, diameterOf, exactUpTo } from "../../../measure/members/diameter.ts";
 import { scenarioOfSeed } from "../../../scenario/overlay/of-seed.ts";
@@ -7,7 +8,6 @@ import { formatShape } from "../../../scenario/overlay/overlay-words.ts";
 import { shippedWith } from "../../../scenario/protocol/registry.ts";
 import { isCockroach } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { countOf } from "../../format.ts";
 import type { ReportedScenario } from "../reported-scenario.ts";
 
 /**

@@ -1,6 +1,7 @@
 import { stringify } from "yaml";
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatDuration } from "../../../kernel/units.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { metrics, metricsNamed } from "../../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../../scenario/metrics/meaning.ts";
 import { labelOf } from "../../../scenario/metrics/wording.ts";
@@ -25,7 +26,6 @@ import {
 import { scorecardBlocks } from "../../blocks/scorecard.ts";
 import { code, htmlText, prose, strong } from "../../blocks/text.ts";
 import { withSettings } from "../../charts/settings.ts";
-import { countOf } from "../../format.ts";
 import { figuresBlock, type PageFigures } from "../../html/figures-block.ts";
 import { html, type Markup } from "../../html/markup.ts";
 import type { Page } from "../../html/page.ts";

@@ -1,9 +1,9 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { maxOrNull, sum, sumBy } from "../../../kernel/sum.ts";
 import { formatCount, formatDuration, formatPercent } from "../../../kernel/units.ts";
+import { andMore, countOf, shortList } from "../../../kernel/words.ts";
 import type { Measurements, ViewCounts } from "../../../measure/measurements.ts";
 import { membershipShare } from "../../../measure/metrics/metric-values.ts";
-import { andMore, countOf, shortList } from "../../format.ts";
 import { formatExpected } from "../../scorecard/sentences.ts";
 import { formatMethod, formatSpan, formatSubject } from "../../subject.ts";
 import { hanging } from "../../text-layout.ts";

@@ -1,4 +1,5 @@
 import { formatBytes, formatDuration, formatPercent, formatRate } from "../../../kernel/units.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { namesOf } from "../../../measure/faults/fault-words.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import type { Join } from "../../../scenario/cluster/settings.ts";
@@ -9,7 +10,7 @@ import { shippedWith } from "../../../scenario/protocol/registry.ts";
 import { isCockroach } from "../../../scenario/protocol/settings.ts";
 import type { Link } from "../../../scenario/sites/settings.ts";
 import type { PublishedInfo } from "../../../scenario/workload/settings.ts";
-import { countOf, formatQuantity } from "../../format.ts";
+import { formatQuantity } from "../../format.ts";
 import { formatSeries } from "../faults/format-fault.ts";
 import type { ReportedProtocol, ReportedScenario } from "../reported-scenario.ts";
 import { formatReplay } from "./format-replay.ts";

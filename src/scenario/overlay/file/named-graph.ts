@@ -1,3 +1,4 @@
+import { elidedList } from "../../../kernel/words.ts";
 import { ScenarioError } from "../../scenario-error.ts";
 import type { Edge } from "../../sites/graph-shapes.ts";
 import type { WrittenGraph } from "../../sites/written-graph.ts";
@@ -84,7 +85,7 @@ export class NamedGraph {
 const none: ReadonlyMap<string, string> = new Map();
 
 export function firstNames(names: readonly string[]): string {
-  return `${names.slice(0, 4).map(show).join(", ")}${names.length > 4 ? ", …" : ""}`;
+  return elidedList(names.map(show), 4);
 }
 
 /** Throws a `ScenarioError` at a line of a graph file, or for the file as a whole. */

@@ -1,5 +1,6 @@
 import { type Duration, millisecond } from "../../../kernel/time.ts";
 import { formatDuration, parseSpeed } from "../../../kernel/units.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { defaults } from "../../defaults.ts";
 import { firstNames } from "../../overlay/file/named-graph.ts";
 import { type Mistake, maxMistakes, ScenarioError } from "../../scenario-error.ts";
@@ -165,7 +166,7 @@ export class LatencyCells {
     const apart = `${formatDuration(within)} apart, as within a site`;
     if (pairs.length > 0) this.note(`sites listed at 0 (${sites}) are ${apart}; -1 would mean no value`);
     const zeros = this.#zeros.length - pairs.length;
-    if (zeros > 0) this.note(`0 between two sites, in ${zeros} ${zeros === 1 ? "cell" : "cells"}: no value`);
+    if (zeros > 0) this.note(`0 between two sites, in ${countOf(zeros, "cell")}: no value`);
     return { ...written, latency };
   }
 

@@ -1,4 +1,4 @@
-import { countOf } from "../../../report/format.ts";
+import { countOf } from "../../../kernel/words.ts";
 import type { RunCache } from "../../../runner/cache/run-cache.ts";
 import { localRunner, type SweepRunner } from "../../../runner/jobs/sweep-runner.ts";
 import { summaryOf } from "../../../runner/output/run-summary.ts";

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import { sumBy } from "../../../kernel/sum.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { metricNamesIn } from "../../../measure/metrics/metric-values.ts";
-import { countOf } from "../../../report/format.ts";
 import { writeJson } from "../../../report/json.ts";
 import {
   engineOfLaterBuild,

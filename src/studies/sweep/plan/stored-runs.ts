@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { countOf } from "../../../report/format.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { engineOfLaterBuild } from "../../../report/migrations/old-journals.ts";
 import { engineVersion } from "../../../runner/jobs/engine-version.ts";
 import type { JournalReader } from "../../../runner/jobs/journal.ts";

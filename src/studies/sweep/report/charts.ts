@@ -1,9 +1,9 @@
+import { countOf } from "../../../kernel/words.ts";
 import { isWide } from "../../../report/charts/axis.ts";
 import { columnsFor } from "../../../report/charts/facets.ts";
 import type { ChartAxis, Mark, Panel, Picture } from "../../../report/charts/picture.ts";
 import { colours } from "../../../report/charts/style.ts";
 import { assumedNotes } from "../../../report/cross-site.ts";
-import { countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import type { SweepAnalysis } from "./analysis.ts";

@@ -1,4 +1,4 @@
-import { countOf } from "../../../report/format.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
 import type { SweepAnalysis } from "./analysis.ts";

@@ -1,6 +1,7 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatDuration } from "../../../kernel/units.ts";
-import { countOf, formatMetric } from "../../../report/format.ts";
+import { countOf } from "../../../kernel/words.ts";
+import { formatMetric } from "../../../report/format.ts";
 import { columns } from "../../../report/text-layout.ts";
 import { isOf, traitsOf } from "../../../scenario/metrics/catalog.ts";
 import type { DecidingCase } from "../probes/cases.ts";

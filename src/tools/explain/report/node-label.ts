@@ -1,4 +1,4 @@
-import { andList } from "../../../report/format.ts";
+import { andList } from "../../../kernel/words.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
 import { type NodeWords, nodeSitesOf, nodeWords } from "../../../scenario/cluster/node-words.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";

@@ -1,6 +1,6 @@
 import { sumBy } from "../../../kernel/sum.ts";
 import { formatDuration, formatPercent } from "../../../kernel/units.ts";
-import { countOf } from "../../../report/format.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
 import { aligned, columns } from "../../../report/text-layout.ts";
 import type { NodeWords } from "../../../scenario/cluster/node-words.ts";

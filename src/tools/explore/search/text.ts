@@ -1,5 +1,6 @@
 import { formatCount, formatDuration } from "../../../kernel/units.ts";
-import { countOf, formatMetric } from "../../../report/format.ts";
+import { countOf } from "../../../kernel/words.ts";
+import { formatMetric } from "../../../report/format.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
 import { aligned } from "../../../report/text-layout.ts";
 import { type WrittenMapping, writtenAt } from "../../../scenario/written.ts";

@@ -1,7 +1,7 @@
 import { maxOrNull, mean, meanBy } from "../../../kernel/sum.ts";
 import type { Duration } from "../../../kernel/time.ts";
 import { formatBytes, formatDuration } from "../../../kernel/units.ts";
-import { countOf } from "../../../report/format.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
 import { columns, width, wrap } from "../../../report/text-layout.ts";
 import { type ObservedCluster, type ObservedNode, publishingInterval, tidied } from "../cockroach/cluster.ts";

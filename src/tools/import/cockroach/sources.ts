@@ -1,5 +1,5 @@
 import { isRecord } from "../../../kernel/json.ts";
-import { countOf } from "../../../report/format.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { ObservationError } from "./cluster.ts";
 import { areClusterColumns, columnName, observeRow } from "./cluster-rows.ts";
 import { gossipValueReader } from "./gossip-values.ts";

@@ -1,6 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { UserError } from "../../../kernel/user-error.ts";
-import { countOf } from "../../../report/format.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { readSource } from "../../../runner/files/load-scenario.ts";
 import type { Source } from "../../../runner/files/piped.ts";
 import { codeOption, runCommand, shellCommand } from "../../../runner/terminal/command-lines.ts";

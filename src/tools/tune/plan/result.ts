@@ -1,11 +1,11 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatPercent } from "../../../kernel/units.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { usualThreshold } from "../../../measure/stats/significance.ts";
 import { paretoFront } from "../../../report/charts/pareto-front.ts";
 import { formatDeliveryGap, formatLoss, gapOf } from "../../../report/compare/delivery-gap.ts";
 import { lapsesOf } from "../../../report/compare/duties.ts";
 import { isConditionField, isTaskField } from "../../../report/compare/task.ts";
-import { countOf } from "../../../report/format.ts";
 import { defectsOf } from "../../../report/health/defect.ts";
 import { rowsFor } from "../../../report/scorecard/rows.ts";
 import { isUnsteady, pairsAmong, significantChange } from "../../../report/scorecard/rule.ts";

@@ -1,8 +1,8 @@
 import { assertDefined } from "../../../kernel/assert.ts";
+import { countOf } from "../../../kernel/words.ts";
 import type { ChartAxis, Curve, Picture, Point } from "../../../report/charts/picture.ts";
 import { colours } from "../../../report/charts/style.ts";
 import { assumedNotes } from "../../../report/cross-site.ts";
-import { countOf } from "../../../report/format.ts";
 import { metricTitle } from "../../../report/scorecard/rows.ts";
 import type { TriedCandidate, TunedSettings, TuningResult } from "./result.ts";
 import { formatAim } from "./words.ts";

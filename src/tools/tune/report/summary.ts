@@ -1,8 +1,8 @@
 import { formatCount } from "../../../kernel/units.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { box, list, preformatted, section, title } from "../../../report/blocks/blocks.ts";
 import { scorecardBlocks } from "../../../report/blocks/scorecard.ts";
 import { prose } from "../../../report/blocks/text.ts";
-import { countOf } from "../../../report/format.ts";
 import { figuresBlock, type PageFigures } from "../../../report/html/figures-block.ts";
 import type { Page } from "../../../report/html/page.ts";
 import { scorecardLines } from "../../../report/scorecard/layout.ts";

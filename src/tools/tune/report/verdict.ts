@@ -1,6 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatCount } from "../../../kernel/units.ts";
-import { countOf } from "../../../report/format.ts";
+import { countOf } from "../../../kernel/words.ts";
 import { metricTitle } from "../../../report/scorecard/rows.ts";
 import type { Scorecard } from "../../../report/scorecard/scorecard.ts";
 import { formatExpected, formatViolations, maxSentences } from "../../../report/scorecard/sentences.ts";

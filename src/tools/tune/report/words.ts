@@ -1,5 +1,6 @@
 import { formatPercent } from "../../../kernel/units.ts";
-import { countOf, describeMetric, formatMetric } from "../../../report/format.ts";
+import { countOf } from "../../../kernel/words.ts";
+import { describeMetric, formatMetric } from "../../../report/format.ts";
 import { rowLabel } from "../../../report/scorecard/rows.ts";
 import type { ComparedMetric, TuningResult } from "./result.ts";
 
