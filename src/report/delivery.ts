@@ -1,6 +1,5 @@
 import { sumBy } from "../kernel/sum.ts";
 import type { Duration } from "../kernel/time.ts";
-import { second } from "../kernel/time.ts";
 import { formatCount, formatDuration, formatPercent } from "../kernel/units.ts";
 import { countOf } from "../kernel/words.ts";
 import type { Measurements } from "../measure/measurements.ts";
@@ -26,8 +25,7 @@ export function formatShortfall(runs: Runs, deadline?: Duration): string | null 
 
 /** As in " within 2 min after the end", for the shortest time that a run waited in vain; empty if none did. */
 function formatWait(runs: Runs): string {
-  // A run stops waiting at once for what is overdue behind a lasting partition, and so short a wait explains nothing.
-  const waits = runs.flatMap(({ metrics }) => metrics.waitedInVain ?? []).filter((wait) => wait >= second);
+  const waits = runs.flatMap(({ metrics }) => metrics.waitedInVain ?? []);
   return waits.length === 0 ? "" : ` within ${formatDuration(Math.min(...waits))} after the end`;
 }
 

@@ -26,7 +26,8 @@ export interface DeliveryAccount extends Account {
   readonly afterEnd?: number;
   /**
    * How long after the end of the run the missed deliveries were awaited, and whether the extra time ran out while a
-   * live node held one. This is absent if none could still have counted, as after its expiry.
+   * live node held one. This is absent if none could still have counted, as after its expiry or behind a lasting
+   * partition.
    */
   readonly inVain?: { readonly waited: Duration; readonly hasGivenUp: boolean };
   /** Why some deliveries are still under way, although the run was extended for them. */

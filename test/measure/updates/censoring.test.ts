@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { withKindMetrics } from "../../../src/measure/metrics/kind-metrics.ts";
 import { maxExactValues, Sample } from "../../../src/measure/stats/sample.ts";
 import { formatShortfall } from "../../../src/report/delivery.ts";
 import { defectsOf } from "../../../src/report/health/defect.ts";
@@ -151,10 +152,13 @@ describe("a broken cluster", () => {
     expect(findings(short)).toEqual([[false, expect.stringMatching(/^9\.\d+ s/)]]);
     expect([forGood, short].map(({ runs, scenario }) => defectsOf(runs, scenario).length > 0)).toEqual([true, false]);
     expect(formatShortfall([forGood])).toMatch(/^\d+ of \d+ updates did not reach every node$/);
-    const waiting = (waitedInVain: number) => formatShortfall([{ metrics: { ...forGood.metrics, waitedInVain } }]);
-    expect(waiting(1e6)).toBe(formatShortfall([forGood]));
-    expect(waiting(3e9)).toMatch(/ within 3 s after the end$/);
     expect([formatShortfall([short]), forGood.metrics["settled.time"]]).toEqual([null, null]);
+  });
+
+  test.for(["5 s", "25 s", "29 s"])("that splits for good at %s is not said to have been too slow", (at) => {
+    const { runs } = reportOf({ ...split({ at }), workload: [{ key: "k", size: "64 B", every: "100 ms", from: 1 }] });
+    expect(runs[0].measurements.dissemination.account.closedAt).toBeGreaterThan(30e9);
+    expect(formatShortfall(runs.map(withKindMetrics))).toMatch(/^\d+ of \d+ updates did not reach every node$/);
   });
 
   test("is explained by a version that a node lacks", () => {
