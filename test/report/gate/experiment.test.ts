@@ -164,7 +164,9 @@ describe("the table of a failure", () => {
     const slower = Object.fromEntries(times.map((name, index) => [name, 150 + 10 * index]));
     expect(others(slower)).toEqual(times.slice(1));
     expect(cardOf(slower).footnotes).toContain("also worse: 1 secondary row (--verbose)");
-    expect(checkedText([edited([], slower, { recorded })], "none", true).match(/worse \(/g)).toHaveLength(4);
+    const verbose = checkedText([edited([], slower, { recorded })], "none", true);
+    expect(verbose.match(/worse \(/g)).toHaveLength(4);
+    expect(verbose).not.toContain("--verbose");
   });
 
   test("has the row of a lapse, however much more the others grew", () => {
