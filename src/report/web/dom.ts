@@ -99,7 +99,11 @@ export function shownSize(canvas: HTMLCanvasElement) {
 }
 
 /** Makes the canvas as large as it is shown, in the pixels of the screen; its context draws in those of the page. */
-export function fitCanvas(canvas: HTMLCanvasElement) {
+export function fitCanvas(canvas: HTMLCanvasElement): {
+  context: CanvasRenderingContext2D;
+  width: number;
+  height: number;
+} {
   const { width, height } = shownSize(canvas);
   const ratio = window.devicePixelRatio || 1;
   const [wide, high] = [Math.round(width * ratio), Math.round(height * ratio)];

@@ -1,13 +1,15 @@
 import { categoryCount } from "./kind-groups.ts";
 
-let current: ReturnType<typeof readTheme> | null = null;
+type Theme = ReturnType<typeof readTheme>;
+
+let current: Theme | null = null;
 const dark = window.matchMedia("(prefers-color-scheme: dark)");
 
 /**
  * Colours of the page, from the custom properties of its style sheet: canvases follow the light and the dark theme with
  * it.
  */
-export function theme() {
+export function theme(): Theme {
   current ??= readTheme();
   return current;
 }
