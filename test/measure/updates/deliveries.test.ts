@@ -48,7 +48,7 @@ describe("a run goes on", () => {
   test("only until the deadline if a partition never ends", () => {
     const faults = [{ partition: [[1], [2, 3]], at: "1 s" }];
     const { closedAt, deadline, underWay, inVain } = accountOf(line([item({ at: "2 s", every: "1.4 s" })], { faults }));
-    expect([underWay, inVain.hasGivenUp]).toEqual([0, false]);
+    expect([underWay, inVain]).toEqual([0, undefined]);
     expect([closedAt > 5e9 + deadline, closedAt < 5e9 + 120e9]).toEqual([true, true]);
   });
 
