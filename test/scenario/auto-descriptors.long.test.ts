@@ -54,10 +54,12 @@ const compared = [
   "steady.wirePerSecond",
 ];
 
-/** Meshes in which leaving descriptors out would change the steady rate by 2.1 %. */
+/** Meshes in which leaving descriptors out would change the steady rate by 2.1 % to 4.1 %. */
 const races = [
   { cluster: ["scale-free", 35], preset: "cockroach-24.3", latency: "5 ms", workload: ofFiveNodes, seed: 261 },
   { cluster: ["small-world", 39], latency: "0.2 ms", workload: ofNode5, fault: "crash: 7", seed: 540 },
+  { cluster: ["random", 12], latency: "5 ms", workload: ofFiveNodes, fault: "crash: 7", seed: 64 },
+  { cluster: ["scale-free", 9], latency: "1 ms", workload: ofFiveNodes, seed: 10 },
 ].map((race) => ({ preset: "cockroach-25.4", network: "", fault: "", ...race }));
 
 test("with `descriptors: auto`, the user's times and steady bytes are within 2 % of the full run's", async () => {

@@ -10,6 +10,9 @@ import { baseRelease, descriptorTtlOf, startingSettings } from "./settings.ts";
 /** In a ring or a line, an update among descriptors saves a few batch delays at most: under 2 % of so many hops. */
 const longChain = 256;
 
+/** In a mesh of more nodes, one more copy of each update is a negligible part of the traffic. */
+const smallMesh = 64;
+
 /** The share of a hop up to which the processing of one message does not show. */
 const negligibleShare = 0.02;
 
@@ -40,9 +43,10 @@ export function endOfDescriptors(scenario: Scenario): Time {
   const connected = start.within + largest(nodes.map(({ startDelay }) => startDelay)) + connecting;
   const isOnce = workload.every((item) => "infos" in item && item.every === null);
   // In a mesh, that order also decides which copies of an update cross each other, and so the steady rate. It does not
-  // if nodes batch, and serve all their links well within a latency.
+  // if nodes batch, and serve all their links well within a latency. A copy that is faster than a batch can still arrive
+  // just as that batch leaves, but only on a few links.
   const meanDegree = (2 * overlay.connections.length) / nodes.length;
-  const isRace = batches.includes(0) || latency < 2 * meanDegree * message;
+  const isRace = batches.includes(0) || latency < 2 * meanDegree * message + (nodes.length <= smallMesh ? batch : 0);
   if (meanDegree > 2 && isRace && !isOnce) return Number.POSITIVE_INFINITY;
 
   // Over shorter links, the batches of neighbours overlap, and the update saves time all along the way.
