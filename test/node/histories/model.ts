@@ -116,7 +116,10 @@ export class Model {
     const [a, b] = [this.#writes[winner]!, this.#writes[loser]!];
     if (a.key !== b.key) return false;
     // Once the tombstone is discarded, an owner that was cut off cannot tell a removal from the loss of its membership.
-    const mayEnd = a.owner !== null || Number.isFinite(a.expiry);
+    // The tombstone may be that of a later write, which has replaced the winner.
+    const mayEnd = this.#writes
+      .slice(winner)
+      .some(({ key, owner, expiry }) => key === a.key && (owner !== null || Number.isFinite(expiry)));
     if (this.#allows.longOutages && mayEnd && b.owner !== null && !this.#seen.get(b.owner)!.has(winner)) return false;
     // A discarded tombstone rules out only what its side of the cluster had seen.
     return a.follows.has(loser) || (!this.#allows.longOutages && a.clock > b.highestClock + 10);

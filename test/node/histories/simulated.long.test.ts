@@ -81,6 +81,19 @@ test("a value that was replaced before the author of a checkpoint saw it does no
   }
 });
 
+test.for([
+  ["replaced", "hours", [null]],
+  ["replaced and then removed", "day", [null, 0]],
+  ["replaced and then removed", "hours", [null, 0]],
+])("an ephemeral value that is %s while its writer is cut off keeps the contract: %s", ([, variant, ttls]) => {
+  const writes = [
+    { at: 1, node: 1, key: "d", ttl: null, ephemeral: true },
+    ...ttls.map((ttl, index) => ({ at: 96 + 180 * index, node: 3 * index, key: "d", ttl })),
+  ];
+  const faults = [{ kind: "partition", at: 62, span: 388, node: 1, side: 0 }];
+  expect(problemsOf({ nodes: 6, seed: 1, variant, seeds: 1, lateStart: 0, writes, faults })).toEqual([]);
+});
+
 test("subscribers lose an ephemeral value whose tombstone arrives together with a checkpoint", () => {
   const writes = [
     { at: 187, node: 0, key: "d", ttl: null, ephemeral: true },
