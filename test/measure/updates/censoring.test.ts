@@ -293,6 +293,10 @@ test("making a partition permanent never turns a violated limit on time into a m
       expect([isOpenLoop, permanent.metrics.connected]).toEqual([false, 0]);
       return;
     }
+    // A new leaseholder can replace the old one's updates sooner than a healed link delivers them. Its own never reach
+    // the old one, but they may come after the window.
+    const isMissedAfterWindow = (name: string) =>
+      !isOpenLoop && "to" in window && reportOf({ ...fieldsWith({}), measure: {} }).censored?.includes(name);
     // A release publishes less while it is cut off, so its quantiles, and the mean between two, are of other versions.
     for (const name of timeMetrics.filter((name) => isOpenLoop || !/\.(?:p\d+|iqm)$/.test(name))) {
       const [was, is] = [healed.metrics[name]!, permanent.metrics[name]!];
@@ -303,11 +307,13 @@ test("making a partition permanent never turns a violated limit on time into a m
       // know each other. There the partition must show in the final state.
       const isOtherSideDown = cut === nodes - 1 && Math.floor(is / 1e9) === restartAt;
       const isExempt = name === "recovery.split" || (name === "membership.time" && isOtherSideDown);
-      if (isExempt && is < was) expect(permanent.metrics.connected).toBe(0);
+      if (is < was && (isExempt || isMissedAfterWindow(name))) expect(permanent.metrics.connected).toBe(0);
       else expect(is, name).toBeGreaterThanOrEqual(was);
     }
   });
-  await fc.assert(property, { numRuns: isRelease ? 300 : 15 });
+  const failover = { seed: 1, nodes: 3, side: 1, preset: "cockroach-25.4", at: 14, lasts: 5, restartAt: null };
+  const examples = [[{ ...failover, window: { to: "20 s" }, isOpenLoop: false }]];
+  await fc.assert(property, { examples, numRuns: examples.length + (isRelease ? 300 : 15) });
 });
 
 test("a run without faults has nothing censored, whenever it ends", { tags: "slow" }, async () => {
