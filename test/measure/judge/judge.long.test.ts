@@ -88,7 +88,9 @@ function judge(lines, { nodes, ttl, outage, hidesExpired }, deadline: number) {
 
 /** The module loses an update that is overdue at a node before its crash, and owed again after its restart. */
 const lostAcrossRestart = 1432257;
-const seeds = [...sampleSeeds(isRelease ? 30 : 2), lostAcrossRestart];
+/** Three of the application's nodes get a newer value 0.4 ms before the one that they missed expires. */
+const justInTime = 20538094;
+const seeds = [...new Set([...sampleSeeds(isRelease ? 30 : 2), lostAcrossRestart, justInTime])];
 
 describe.each(["application", "module", "program"])("the logs of the %s agree with the headline", (kind) => {
   test.each(seeds)("seed %i", async (seed) => {
@@ -114,7 +116,10 @@ describe.each(["application", "module", "program"])("the logs of the %s agree wi
       readFileSync(join(folder, "reports/judged/report.json"), "utf8"),
     ).runs;
     const { published, account } = measurements.dissemination;
-    const { times, ...counts } = judge(lines, world, account.deadline / 1e6);
+    // An application's log cannot tell whether a copy in the millisecond of an expiry came before it or after it.
+    const ttls = kind === "application" ? [world.ttl, world.ttl + 0.5] : [world.ttl];
+    const readings = ttls.map((ttl) => judge(lines, { ...world, ttl }, account.deadline / 1e6));
+    const { times, ...counts } = readings.find(({ done }) => done === account.done) ?? readings[0];
     const about = JSON.stringify(world.scenario);
     expect(counts.published).toBeGreaterThan(50);
     expect({ published, ...account }, about).toMatchObject({ ...counts, underWay: 0 });
