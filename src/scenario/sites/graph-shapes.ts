@@ -81,20 +81,26 @@ export function erdosRenyi(count: number, probability: number, random: Random): 
  * 1998).
  */
 export function wattsStrogatz(count: number, neighbours: number, rewired: number, random: Random): Edge[] {
-  const linked = new PairSet();
+  const linked = new PairSet(count);
+  const neighboursOf = range(count).map(() => new Set<number>());
+  const setLink = (change: "add" | "delete", a: number, b: number): void => {
+    linked[change](a, b);
+    assertDefined(neighboursOf[a])[change](b);
+    assertDefined(neighboursOf[b])[change](a);
+  };
   for (let step = 1; step <= neighbours / 2; step++) {
-    for (let site = 0; site < count; site++) linked.add(site, (site + step) % count);
+    for (let site = 0; site < count; site++) setLink("add", site, (site + step) % count);
   }
   for (let step = 1; step <= neighbours / 2; step++) {
     for (let site = 0; site < count; site++) {
       if (random.uniform() >= rewired) continue;
-      const taken = [site, ...linked.neighbours(site)].sort((a, b) => a - b);
+      const taken = [site, ...assertDefined(neighboursOf[site])].sort((a, b) => a - b);
       if (taken.length === count) continue;
       // The free site with this rank, found without a list of all sites.
       let other = random.below(count - taken.length);
       for (const one of taken) if (one <= other) other++;
-      linked.delete(site, (site + step) % count);
-      linked.add(site, other);
+      setLink("delete", site, (site + step) % count);
+      setLink("add", site, other);
     }
   }
   return linked.pairs();
@@ -124,8 +130,8 @@ export function barabasiAlbert(count: number, links: number, random: Random): Ed
  * anew (Steger and Wormald 1999). Null when what is left over does not fit together, which another draw may avoid.
  */
 export function randomRegular(count: number, degree: number, random: Random): Edge[] | null {
-  const linked = new PairSet();
-  let ends = range(count).flatMap((site) => range(degree).map(() => site));
+  const linked = new PairSet(count);
+  let ends = range(count * degree).map((end) => Math.floor(end / degree));
   while (ends.length > 0) {
     if (!fitTogether(ends, linked)) return null;
     const shuffled = random.sample(ends, ends.length);
@@ -148,33 +154,31 @@ function fitTogether(ends: readonly number[], linked: PairSet): boolean {
 
 /** Pairs without an order, in the order in which they came. */
 class PairSet {
-  readonly #pairs = new Map<string, Edge>();
-  readonly #neighbours: Set<number>[] = [];
+  readonly #pairs = new Map<number, Edge>();
+  readonly #count: number;
 
-  neighbours(site: number): Set<number> {
-    this.#neighbours[site] ??= new Set();
-    return this.#neighbours[site];
+  constructor(count: number) {
+    this.#count = count;
   }
 
   add(a: number, b: number): void {
-    this.neighbours(a).add(b);
-    this.neighbours(b).add(a);
-    const pair: Edge = a < b ? [a, b] : [b, a];
-    this.#pairs.set(pair.join(" "), pair);
+    this.#pairs.set(this.#key(a, b), a < b ? [a, b] : [b, a]);
   }
 
   has(a: number, b: number): boolean {
-    return this.neighbours(a).has(b);
+    return this.#pairs.has(this.#key(a, b));
   }
 
   delete(a: number, b: number): void {
-    this.neighbours(a).delete(b);
-    this.neighbours(b).delete(a);
-    this.#pairs.delete(a < b ? `${a} ${b}` : `${b} ${a}`);
+    this.#pairs.delete(this.#key(a, b));
   }
 
   pairs(): Edge[] {
     return [...this.#pairs.values()];
+  }
+
+  #key(a: number, b: number): number {
+    return Math.min(a, b) * this.#count + Math.max(a, b);
   }
 }
 
