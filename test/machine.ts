@@ -10,12 +10,19 @@ export function lacksTool(name: string): boolean {
 }
 
 /**
- * Starts a stopwatch of processor time, and returns the assertion that it is still under the limit. Seconds depend on
- * the machine, so only the release checks enforce them.
+ * Returns the outcome of `work`, which must take less processor time than the limit. Seconds depend on the machine, so
+ * only the release checks enforce them. Work that is too slow gets two more attempts: a pause of the shared process,
+ * as for collecting the garbage of other tests, hits one attempt, whereas slow code is slow in all.
  */
-export function releaseTimeLimit(seconds: number): (message?: string) => void {
-  const start = process.cpuUsage();
-  return (message) => {
-    if (isRelease) expect(process.cpuUsage(start).user / 1e6, message).toBeLessThan(seconds);
-  };
+export async function withinTimeLimit<T>(seconds: number, work: () => T | Promise<T>): Promise<T> {
+  const times: number[] = [];
+  while (times.length < 3) {
+    const start = process.cpuUsage();
+    const outcome = Promise.try(work);
+    await Promise.allSettled([outcome]);
+    const used = process.cpuUsage(start).user / 1e6;
+    if (!isRelease || used < seconds) return outcome;
+    times.push(used);
+  }
+  return expect.fail(`the limit is ${seconds} s of processor time, and the attempts took ${times.join(", ")} s`);
 }

@@ -5,7 +5,7 @@ import type { Scenario } from "../../src/scenario/scenario.ts";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
 import { readWithSweep } from "../../src/scenario/sweep/study.ts";
 import { repository } from "../cli/support.ts";
-import { releaseTimeLimit } from "../machine.ts";
+import { withinTimeLimit } from "../machine.ts";
 import { run } from "../running.ts";
 import { isRelease } from "../tier.ts";
 import { mutations } from "./mutations.ts";
@@ -45,14 +45,16 @@ const [fileCount, runCount] = isRelease ? [10_000, 300] : [1500, 50];
 /** Kept for the second test. */
 const small: { readonly scenario: Scenario; readonly text: string }[] = [];
 
-test(`${fileCount} mutated files: each is valid, or gives one line with a position`, () => {
+test(`${fileCount} mutated files: each is valid, or gives one line with a position`, async () => {
   let refused = 0;
   const seen = new Set<string>();
   for (const { file, text } of mutations(files, fileCount, "fuzz")) {
-    const expectInTime = releaseTimeLimit(3);
     try {
-      const { scenario, study } = readWithSweep({ file, text, read });
-      for (const point of study === null ? [] : [0, study.sweep.points.length - 1]) study!.scenarioAt(point);
+      const scenario = await withinTimeLimit(3, () => {
+        const { scenario, study } = readWithSweep({ file, text, read });
+        for (const point of study === null ? [] : [0, study.sweep.points.length - 1]) study!.scenarioAt(point);
+        return scenario;
+      });
       if (scenario.cluster.nodes.length <= 40 && small.length < runCount) small.push({ scenario, text });
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw new Error(`a defect with:\n${text}`, { cause: error });
@@ -61,7 +63,6 @@ test(`${fileCount} mutated files: each is valid, or gives one line with a positi
       seen.add(error.message.replace(/^.*?:\d+:\d+: /, "").replace(/"(?:[^"\\]|\\.)*"|\d+/g, "…"));
       refused++;
     }
-    expectInTime(text);
   }
   expect(refused).toBeGreaterThan(0.4 * fileCount);
   expect(seen.size).toBeGreaterThan(200);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
-import { releaseTimeLimit } from "../machine.ts";
+import { withinTimeLimit } from "../machine.ts";
 import fc, { cases } from "../property.ts";
 import { parse } from "./support.ts";
 
@@ -128,10 +128,9 @@ describe("any file that a scenario refers to is read, or refused in short lines"
     const scenario = `name: x\nduration: 3 s\ncluster: { nodes: 3${join} }\n${line}\n`;
     const seen = { read: 0, refused: 0 };
     await fc.assert(
-      fc.property(texts, (text) => {
-        const expectInTime = releaseTimeLimit(2);
+      fc.asyncProperty(texts, async (text) => {
         try {
-          parse(scenario, { files: { "scenarios/file": text } });
+          await withinTimeLimit(2, () => parse(scenario, { files: { "scenarios/file": text } }));
           seen.read++;
         } catch (error) {
           if (!(error instanceof ScenarioError)) throw error;
@@ -141,7 +140,6 @@ describe("any file that a scenario refers to is read, or refused in short lines"
             expect(line).toMatch(/^(?:scenarios\/|… and )[^\p{Cc}\u2028\u2029\u202a-\u202e]+$/u);
           }
         }
-        expectInTime();
       }),
       { numRuns: count },
     );
@@ -151,10 +149,8 @@ describe("any file that a scenario refers to is read, or refused in short lines"
   });
 });
 
-test("a very long cell in a table with tabs takes linear time", () => {
+test("a very long cell in a table with tabs takes linear time", async () => {
   const scenario = "name: x\nduration: 3 s\ncluster: { nodes: 3 }\nnetwork: { sites: { rtt: file } }\n";
   const files = { "scenarios/file": `from\tto\trtt\n${"x".repeat(50_000)}\t1\t${"y".repeat(50_000)}` };
-  const expectInTime = releaseTimeLimit(2);
-  expect(() => parse(scenario, { files })).toThrow("expected a latency");
-  expectInTime();
+  await expect(withinTimeLimit(2, () => parse(scenario, { files }))).rejects.toThrow("expected a latency");
 });

@@ -4,7 +4,7 @@ import type { Simulator } from "../../../src/runner/threads/simulator.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import { readStudy } from "../../../src/scenario/sweep/study.ts";
 import { estimateRuns } from "../../../src/studies/sweep/plan/estimate.ts";
-import { releaseTimeLimit } from "../../machine.ts";
+import { withinTimeLimit } from "../../machine.ts";
 import { tiny } from "../support.ts";
 
 const joining = (nodes: string) => {
@@ -49,9 +49,7 @@ test("measures a short run, and estimates a very long one within the time limit"
   const job = (text: string) => ({ scenario: scenarioOf(text), seed: 1, wire: "counted" }) as const;
   expect(await estimate(job(tiny), 2000)).toMatchObject({ found: "measured" });
   const endless = tiny.replace("duration: 3 s", "duration: 1000 h\nmeasure: { bin: 1 min }").replace(/^stop.*\n/m, "");
-  const expectInTime = releaseTimeLimit(10);
-  const { milliseconds, found } = await estimate(job(endless), 100);
-  expectInTime();
+  const { milliseconds, found } = await withinTimeLimit(10, () => estimate(job(endless), 100));
   expect(found).toBe("extrapolated");
   expect(milliseconds).toBeGreaterThan(60_000);
 });

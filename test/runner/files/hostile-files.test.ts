@@ -8,7 +8,7 @@ import { parse } from "yaml";
 import { fnv1a } from "../../../src/report/fnv.ts";
 import { folderWith, gossipsim, mistake, tiny } from "../../cli/support.ts";
 import { collectGarbage } from "../../garbage.ts";
-import { releaseTimeLimit } from "../../machine.ts";
+import { withinTimeLimit } from "../../machine.ts";
 import fc, { cases } from "../../property.ts";
 import { descriptorOf, infosOfNode, statusJson } from "../../tools/import/cockroach/cluster-of.ts";
 import { type Json, mutated, mutation } from "./mutated.ts";
@@ -20,9 +20,7 @@ async function survives(folder: string, args: readonly string[], allowed: readon
   // V8 lets hundreds of MiB of garbage from earlier cases pile up, which would count towards the peak memory.
   if (++casesRun % 25 === 0) collectGarbage();
   const before = readdirSync(folder);
-  const expectInTime = releaseTimeLimit(2);
-  const { code, err } = await gossipsim(folder, args);
-  expectInTime();
+  const { code, err } = await withinTimeLimit(2, () => gossipsim(folder, args));
   const lines = err.split("\n").filter((line) => line !== "" && !line.startsWith("engine: "));
   expect(allowed, err.slice(0, 2000)).toContain(code);
   if (code === 2) expect(lines).toHaveLength(1);
