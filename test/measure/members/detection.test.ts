@@ -29,6 +29,17 @@ test("an outage is detected when the last connection of the last peer has closed
   expect(cases).toEqual([{ time: 14, took: 4, what: { type: "connection", nodes: [2, 3] } }]);
 });
 
+test("an outage lasts until a connection that was accepted from the dead node has closed too", () => {
+  const { probe, waits } = cluster();
+  connect(probe, 1, 1, 3);
+  probe.nodeDown(10, 3);
+  probe.connection(11, 2, { type: "accepted", peerId: 3 });
+  probe.connection(18, 1, hungUp(3));
+  probe.connection(20, 2, { type: "left", peerId: 3 });
+  probe.ended(99);
+  expect(waits("connections")).toEqual(["10 noticed"]);
+});
+
 test("peers that go down need not detect it, and come back without connections", () => {
   const { probe, waits } = cluster();
   for (const client of [1, 2]) connect(probe, 1, client, 3);
