@@ -5,13 +5,17 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import type { ActiveFault } from "../impact/active-fault.ts";
 import { siteLayout } from "../recording/site-layout.ts";
 import type { SampleUpdate } from "../spread/sample-update.ts";
+import type { PastConnection } from "./connectivity.ts";
 
 /** More nodes than this cannot be told apart in a figure. */
 export const maxTopologyNodes = 5000;
 
 /** What the figure `topology` shows of a run. */
 export interface TopologyMeasurement {
-  /** The links of the fixed overlay, or else the connections that were open when `update` reached its last node. */
+  /**
+   * The links of the fixed overlay, or else the connections that were open when `update` reached its last node, and
+   * those in `cut`.
+   */
   readonly links: { readonly from: readonly number[]; readonly to: readonly number[] };
   /**
    * The links that a fault cut while the update spread, or cut permanently afterwards. For a protocol without links,
@@ -33,13 +37,12 @@ export interface TopologyMeasurement {
 export function topologyOf(
   { cluster, network, protocol, faults, duration }: Scenario,
   update: SampleUpdate | null,
-  openAt: (time: Time) => readonly (readonly [number, number])[],
+  history: () => readonly PastConnection[],
   allCuts: readonly ActiveFault[] = [],
   barriers: readonly ActiveFault[] = [],
 ): { topology?: TopologyMeasurement } {
   if (cluster.nodes.length > maxTopologyNodes) return {};
   const time = update === null ? Infinity : update.publishedAt + (update.arrivals.delay.at(-1) ?? 0);
-  const links = cluster.overlay?.connections ?? openAt(time);
   const isForGood = (cut: ActiveFault): boolean => {
     const planned = faults[cut.source];
     if (barriers.includes(cut)) return true;
@@ -48,15 +51,22 @@ export function topologyOf(
   const cuts = allCuts.filter(
     (cut) => isForGood(cut) || (cut.from <= time && (cut.to ?? Infinity) > (update?.publishedAt ?? 0)),
   );
-  const cut = (links.length > 0 || isProgram(protocol) ? links : pathOf(update)).flatMap(([a, b]) => {
-    const since = cuts.find(({ hits }) => hits(a, b))?.from;
-    const [forth, back] = [cuts.some(({ hitsFrom }) => hitsFrom(a, b)), cuts.some(({ hitsFrom }) => hitsFrom(b, a))];
+  // A fault cuts only the connections that are open while it lasts, and not those that replace them afterwards.
+  const cutsOf = ({ client, server, since, until }: PastConnection): ActiveFault[] =>
+    cuts.filter(({ from, to, hits }) => since < (to ?? Infinity) && until > from && hits(client, server));
+  const isOpen = ({ since, until }: PastConnection): boolean => since <= time && (until > time || until === Infinity);
+  const links =
+    cluster.overlay?.connections.map(alwaysOpen) ?? history().filter((link) => isOpen(link) || cutsOf(link).length > 0);
+  const cut = (links.length > 0 || isProgram(protocol) ? links : pathOf(update).map(alwaysOpen)).flatMap((link) => {
+    const [{ client: a, server: b }, own] = [link, cutsOf(link)];
+    const since = own[0]?.from;
+    const [forth, back] = [own.some(({ hitsFrom }) => hitsFrom(a, b)), own.some(({ hitsFrom }) => hitsFrom(b, a))];
     return since === undefined ? [] : { from: forth ? a : b, to: forth ? b : a, since, oneWay: forth !== back };
   });
   const column = <Name extends keyof (typeof cut)[number]>(name: Name) => cut.map((link) => link[name]);
   return {
     topology: {
-      links: { from: links.map(([from]) => from), to: links.map(([, to]) => to) },
+      links: { from: links.map(({ client }) => client), to: links.map(({ server }) => server) },
       ...(cut.length > 0 && {
         cut: { from: column("from"), to: column("to"), since: column("since"), oneWay: column("oneWay") },
       }),
@@ -64,6 +74,10 @@ export function topologyOf(
       ...(network.positions?.length && { map: siteLayout(network) }),
     },
   };
+}
+
+function alwaysOpen([client, server]: readonly [number, number]): PastConnection {
+  return { client, server, since: -Infinity, until: Infinity };
 }
 
 /** The hops that an update took. */

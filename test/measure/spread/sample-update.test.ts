@@ -20,6 +20,10 @@ test.for([
 
 test("the topology has the connections that were open when the update reached its last node", () => {
   const update = { publishedAt: 100, arrivals: { node: [1, 2, 3], delay: [0, 4, 9], sender: [0, 1, 2] } };
-  const { topology } = topologyOf(clusterOf(3), update, (time) => (time === 109 ? [[3, 2]] : []));
+  const { topology } = topologyOf(clusterOf(3), update, () => [
+    { client: 1, server: 2, since: 0, until: 109 },
+    { client: 3, server: 2, since: 109, until: 110 },
+    { client: 3, server: 1, since: 110, until: Infinity },
+  ]);
   expect(topology.links).toEqual({ from: [3], to: [2] });
 });

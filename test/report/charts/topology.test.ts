@@ -36,6 +36,7 @@ function pictureOf(reports: Record<string, Report>): Picture {
 const graphOf = (report: Report) => pictureOf({ report }).graphs![0]!;
 const statesOf = ({ nodes }: Graph) => nodes.map(({ state }) => state).join(" ");
 const edgesCsv = (picture: Picture) => figureTables(picture)[1]!.text();
+const pairsIn = (links: readonly GraphLink[]) => new Set(links.map((link) => link.toSorted().join()));
 const repeated = "[{ key: k, from: 2, at: 2 s, every: 1 s, size: 10 B }]";
 const ringWith = (faults: string) =>
   pictureOf({ ring: simulated("nodes: 5, overlay: ring", { workload: repeated, faults }) });
@@ -115,6 +116,23 @@ describe("the figure `topology`", { tags: "slow" }, () => {
     };
     const { edges } = simulated("nodes: 8", { duration: "4 s" }).runs[0]!.measurements.connections.overlay;
     expect(links({ faults: "[{ at: 5 s, crash: 1 }]" })).toEqual([...edges].sort());
+  });
+
+  test("shows the connections of the end if there is no update to follow", () => {
+    const report = simulated("nodes: 8", { workload: "[]", stop: "membership" });
+    const { edges } = report.runs[0]!.measurements.connections.overlay;
+    expect(pairsIn(graphOf(report).links)).toEqual(pairsIn(edges));
+    expect(edges).not.toEqual([]);
+  });
+
+  test.each([1, 2, 3])("marks the connections that a partition cut, and not their replacements: seed %i", (seed) => {
+    const fields = { seed: `${seed}`, workload: repeated };
+    const { edges } = simulated("nodes: 12", { ...fields, duration: "5 s" }).runs[0]!.measurements.connections.overlay;
+    const faults = "[{ at: 5 s, for: 20 s, partition: [1-6, rest] }]";
+    const { cut, caption } = graphOf(simulated("nodes: 12", { ...fields, duration: "40 s", faults }));
+    const crossing = pairsIn(edges.filter(([a, b]) => a <= 6 !== b <= 6));
+    expect(pairsIn(cut!)).toEqual(crossing);
+    expect(caption).toContain(`, ${crossing.size} cut at 5 s`);
   });
 
   test("follows an update that meets the fault, and tells unreached nodes from those that are down", () => {
