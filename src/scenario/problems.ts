@@ -1,6 +1,6 @@
 import { type Mistake, ScenarioError, type SourcePosition, throwMistakes } from "./scenario-error.ts";
 import { oddSpaceIn } from "./spelling.ts";
-import { type FieldPath, placeOf, show, type Written, writtenAt } from "./written.ts";
+import { type FieldPath, placeOf, show, type Written, writtenAt, writtenName } from "./written.ts";
 
 /** Collects the mistakes in a scenario, to report them together. */
 export class Problems {
@@ -13,7 +13,7 @@ export class Problems {
 
   /** `path` names the value in the message; `place` overrides where it is said to stand. */
   add(path: FieldPath, problem: string, place: SourcePosition = placeOf(this.#tree, path)): void {
-    const name = path.join(".");
+    const name = writtenName(this.#tree, path);
     // A `--set` names the path already, and is its own place.
     const said = name === "" || (place.line === 0 && place.file.startsWith(`--set ${name}`));
     // What is quoted may look right, and differ in what cannot be seen.

@@ -79,7 +79,8 @@ export function inLongForm(node: Written, path: readonly string[] = []): Written
     if (section.kind !== "mapping") continue;
     if (section.entries.has(field)) throw bothForms(entry, short, long);
     entries.delete(key);
-    entries.set(name, { keyPlace, value: { ...section, entries: new Map(section.entries).set(field, entry) } });
+    const moved = { ...entry, shortKey: short };
+    entries.set(name, { keyPlace, value: { ...section, entries: new Map(section.entries).set(field, moved) } });
   }
   return { ...node, entries };
 }

@@ -24,6 +24,8 @@ export interface WrittenMapping {
 export interface Entry {
   readonly keyPlace: SourcePosition;
   readonly value: Written;
+  /** The path at which the entry was written, if that is a short form such as `network.latency`. */
+  readonly shortKey?: string;
 }
 
 /** Keys and list indices from the root of a tree to a value. */
@@ -45,6 +47,13 @@ export function placeOf(tree: Written, path: FieldPath): SourcePosition {
   let length = path.length;
   while (length > 0 && writtenAt(tree, path.slice(0, length)) === undefined) length--;
   return writtenAt(tree, path.slice(0, length))?.place ?? tree.place;
+}
+
+/** The name of the field at `path` as its author wrote it, so that they can find it in their file. */
+export function writtenName(tree: Written, path: FieldPath): string {
+  const parent = writtenAt(tree, path.slice(0, -1));
+  const entry = parent?.kind === "mapping" ? parent.entries.get(String(path.at(-1))) : undefined;
+  return entry?.shortKey ?? path.join(".");
 }
 
 /** The node with the value under `key` changed; as it is, unless it is a mapping that has this key. */

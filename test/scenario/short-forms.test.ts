@@ -80,9 +80,9 @@ test.each([
     '4:12: expected either "network.latency" or "network.sites.latency", found both',
   ],
   [`${short}sweep: { nodes: [1], cluster.nodes: [2] }`, '7:10: expected either "nodes" or "cluster.nodes", found both'],
-  [short.replace("20", "many"), "2:8: cluster.nodes: expected a whole number"],
+  [short.replace("20", "many"), "2:8: nodes: expected a whole number"],
   [short.replace("-lan", "-lam"), "3:11: protocol.preset: expected"],
-  [short.replace("5 ms", "5"), "4:21: network.sites.latency: expected a duration"],
+  [short.replace("5 ms", "5"), "4:21: network.latency: expected a duration"],
   [short.replace("membership", "never"), "6:7: stop.when: expected membership"],
 ])("a mistake is reported where it is written: %#", (text, message) => {
   expect(refusal(text)).toContain(`x.yaml:${message}`);

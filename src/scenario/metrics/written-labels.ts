@@ -29,7 +29,8 @@ export function withMetricNames<Node extends Written>(node: Node, field = "", is
   if (node.kind === "list")
     return naming.test(field) ? { ...node, items: node.items.map((item) => withMetricNames(item, field)) } : node;
   const entries = new Map<string, Entry>();
-  for (const [key, { keyPlace, value: written }] of node.entries) {
+  for (const [key, entry] of node.entries) {
+    const { keyPlace, value: written } = entry;
     const kind = isLast && field === "expect" && metricNameOf(key) !== key ? kindIn(metricNameOf(key)) : null;
     const name = kind?.metric ?? nameIn(field, key);
     let value = kind
@@ -40,7 +41,7 @@ export function withMetricNames<Node extends Written>(node: Node, field = "", is
     if (earlier && field !== "expect") throw new ScenarioError(keyPlace, `${field}: ${name} is named twice`);
     // The two may be about different parts of the run. If not, the list is refused like any with a duplicate.
     if (earlier) value = { kind: "list", place: earlier.place, items: [earlier, value].flatMap(itemsOf) };
-    entries.set(name, { keyPlace, value });
+    entries.set(name, { ...entry, value });
   }
   return { ...node, entries };
 }
