@@ -160,7 +160,7 @@ function formatCutOff(bySeed: readonly (readonly Struck[])[]): string {
   if (lasting.length > 0) {
     const worst = worstBy(lasting, (cut) => cut.longest);
     const nodes = new Set(cutsBySeed.find((own) => own.includes(worst))?.flatMap(({ atEnd }) => atEnd));
-    return `${countOf(nodes.size, "live node")} cut off for ${formatMetric(longest, "ns", true)}`;
+    return `${countOf(nodes.size, "live node")} still cut off at the end, for ${formatMetric(longest, "ns", true)}`;
   }
   const { nodes } = worstBy(cuts, (cut) => cut.nodes);
   return `${countOf(nodes, "live node")} cut off for ${nodes > 1 || cuts.length > 1 ? "up to " : ""}${formatDuration(longest)}`;

@@ -31,7 +31,7 @@ describe("what a fault did", () => {
     expect(detection.time! / millisecond).toBeCloseTo(10, 0);
     expect(cutOff).toEqual({ nodes: 1, longest: 30 * second, atEnd: [4] });
     expect(sentences(report)[0]).toMatch(
-      /^at 10 s, crash of node 3, until the end: connections closed after 10(\.\d)? ms; 1 live node cut off for > 30 s; update times did not recover/,
+      /^at 10 s, crash of node 3, until the end: connections closed after 10(\.\d)? ms; 1 live node still cut off at the end, for > 30 s; update times did not recover/,
     );
   });
 
