@@ -106,5 +106,5 @@ function readMetric(text: string): MetricName {
   const metric = metricByName.get(name)?.name;
   if (metric === undefined) throw new UserError(`--metric: ${unknownMetric(name)}`);
   if (isExplainable(metric)) return metric as MetricName;
-  throw new UserError(`--metric: ${metric} has no last or slowest case; these have: ${explainable.join(", ")}`);
+  throw new UserError(`--metric: ${metric} cannot be explained; these metrics can: ${explainable.join(", ")}`);
 }

@@ -62,7 +62,7 @@ describe("explain", () => {
     [[], "expected one of --key, --connection and --metric, found none"],
     [
       ["--metric", "bytes.total"],
-      "--metric: bytes.total has no last or slowest case; these have: membership.time, settled.time, dissemination.t50, dissemination.t90, dissemination.t99, dissemination.t99.9, dissemination.t100, detection.connections, detection.returned, recovery.membership, recovery.connections, detection.dead\n",
+      "--metric: bytes.total cannot be explained; these metrics can: membership.time, settled.time, dissemination.t50, dissemination.t90, dissemination.t99, dissemination.t99.9, dissemination.t100, detection.connections, detection.returned, recovery.membership, recovery.connections, detection.dead\n",
     ],
     [["--metric", "membership.tim"], '--metric: no metric is called "membership.tim"; did you mean "membership.time"?'],
     [["--metric", "settled.time", "--picture", "a.png"], "--picture shows how an info spread"],
