@@ -133,8 +133,8 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
         connect(node, event.peerId, 1);
         connect(event.peerId, node, 1);
         // A first request can arrive after its sender has died, and that connection has to time out too.
-        const unaware = outages.get(event.peerId)?.connected;
-        if (unaware !== undefined && unaware.size > 0) unaware.add(node);
+        const connected = outages.get(event.peerId)?.connected;
+        if (connected !== undefined && connected.size > 0) connected.add(node);
       } else if (event.type === "left" || (event.type === "hung-up" && event.peerId !== 0)) {
         forget(time, node, event.peerId);
       }
