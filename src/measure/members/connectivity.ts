@@ -3,15 +3,7 @@ import type { Probe } from "../../simulation/trace.ts";
 import type { ConnectionsMeasurement } from "../measurements.ts";
 import { followLiveness } from "../world/liveness.ts";
 import { diameterOf } from "./diameter.ts";
-import { openConnections } from "./open-connections.ts";
-
-/** A connection with the times at which it opened and closed; `until` is Infinity while it is open. */
-export interface PastConnection {
-  readonly client: number;
-  readonly server: number;
-  readonly since: Time;
-  readonly until: Time;
-}
+import { openConnections, type PastConnection } from "./open-connections.ts";
 
 /** Measures the overlay network: its open connections, and how they were opened and closed. */
 export function connectivityProbe(options: { nodes: number; bin: Duration }): Probe & {

@@ -11,8 +11,8 @@ import type { Conditions } from "../world/conditions.ts";
 import { followLiveness } from "../world/liveness.ts";
 import { connectedComponents } from "../world/paths.ts";
 import { victimsOf } from "./alarms.ts";
-import type { PastConnection } from "./connectivity.ts";
 import type { SplitOutcome } from "./healing.ts";
+import type { PastConnection } from "./open-connections.ts";
 import type { ViewsProbe } from "./views.ts";
 
 /** What holds a cluster together: the nodes' views if they have any, and otherwise their connections. */

@@ -11,6 +11,14 @@ export interface OverlayEdge {
   readonly heldBy: Readonly<Record<End, boolean>>;
 }
 
+/** A connection with the times at which it opened and closed; `until` is Infinity while it is open. */
+export interface PastConnection {
+  readonly client: number;
+  readonly server: number;
+  readonly since: Time;
+  readonly until: Time;
+}
+
 export type End = "client" | "server";
 
 /** Why an end let go. `refused` and `duplicate` mean that the server turned away a client that it had served. */

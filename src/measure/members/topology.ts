@@ -5,7 +5,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import type { ActiveFault } from "../impact/active-fault.ts";
 import { siteLayout } from "../recording/site-layout.ts";
 import type { SampleUpdate } from "../spread/sample-update.ts";
-import type { PastConnection } from "./connectivity.ts";
+import type { PastConnection } from "./open-connections.ts";
 
 /** More nodes than this cannot be told apart in a figure. */
 export const maxTopologyNodes = 5000;
