@@ -3,13 +3,12 @@ import type { Probe } from "../../simulation/trace.ts";
 import type { ConnectionsMeasurement } from "../measurements.ts";
 import { followLiveness } from "../world/liveness.ts";
 import { diameterOf } from "./diameter.ts";
-import { openConnections, type PastConnection } from "./open-connections.ts";
+import { isOpenAt, openConnections, type PastConnection } from "./open-connections.ts";
 
 /** Measures the overlay network: its open connections, and how they were opened and closed. */
 export function connectivityProbe(options: { nodes: number; bin: Duration }): Probe & {
   counts(): Omit<ConnectionsMeasurement, "overlay" | "series">;
-  /** The client and server of each connection that was open at `time`. */
-  openAt(time: Time): (readonly [number, number])[];
+  openAt(time: Time): PastConnection[];
   history(): PastConnection[];
   measurement(): ConnectionsMeasurement;
 } {
@@ -67,10 +66,7 @@ export function connectivityProbe(options: { nodes: number; bin: Duration }): Pr
     },
     counts: () => ({ ...counts }),
     history,
-    openAt: (time) =>
-      history()
-        .filter(({ since, until }) => since <= time && until > time)
-        .map(({ client, server }) => [client, server]),
+    openAt: (time) => history().filter((connection) => isOpenAt(connection, time)),
     measurement() {
       const edges = connections.all().map(({ client, server }) => [client, server] as const);
       return {

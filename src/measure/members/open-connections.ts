@@ -19,6 +19,10 @@ export interface PastConnection {
   readonly until: Time;
 }
 
+export function isOpenAt({ since, until }: PastConnection, time: Time): boolean {
+  return since <= time && (until > time || until === Infinity);
+}
+
 export type End = "client" | "server";
 
 /** Why an end let go. `refused` and `duplicate` mean that the server turned away a client that it had served. */

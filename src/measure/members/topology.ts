@@ -5,7 +5,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import type { ActiveFault } from "../impact/active-fault.ts";
 import { siteLayout } from "../recording/site-layout.ts";
 import type { SampleUpdate } from "../spread/sample-update.ts";
-import type { PastConnection } from "./open-connections.ts";
+import { isOpenAt, type PastConnection } from "./open-connections.ts";
 
 /** More nodes than this cannot be told apart in a figure. */
 export const maxTopologyNodes = 5000;
@@ -54,9 +54,9 @@ export function topologyOf(
   // A fault cuts only the connections that are open while it lasts, and not those that replace them afterwards.
   const cutsOf = ({ client, server, since, until }: PastConnection): ActiveFault[] =>
     cuts.filter(({ from, to, hits }) => since < (to ?? Infinity) && until > from && hits(client, server));
-  const isOpen = ({ since, until }: PastConnection): boolean => since <= time && (until > time || until === Infinity);
   const links =
-    cluster.overlay?.connections.map(alwaysOpen) ?? history().filter((link) => isOpen(link) || cutsOf(link).length > 0);
+    cluster.overlay?.connections.map(alwaysOpen) ??
+    history().filter((link) => isOpenAt(link, time) || cutsOf(link).length > 0);
   const cut = (links.length > 0 || isProgram(protocol) ? links : pathOf(update).map(alwaysOpen)).flatMap((link) => {
     const [{ client: a, server: b }, own] = [link, cutsOf(link)];
     const since = own[0]?.from;

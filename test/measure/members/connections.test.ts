@@ -91,5 +91,6 @@ test("a connection is open at the moment when it is accepted, but not at that wh
   start(probe, ids(2));
   connect(probe, 5, 1, 2);
   probe.connection(8, 2, { type: "left", peerId: 1 });
-  expect([4, 5, 7, 8].map((time) => probe.openAt(time).join())).toEqual(["", "1,2", "1,2", ""]);
+  const open = { client: 1, server: 2 };
+  expect([4, 5, 7, 8].map((time) => probe.openAt(time))).toMatchObject([[], [open], [open], []]);
 });
