@@ -1,7 +1,7 @@
 // The same as ours.mjs on what one writes first: a binary heap of objects, and a closure for every event.
 
-import { program } from "./program.mjs";
-import { latency, pushInterval, Sfc32, secondsSince, seed, warmupOf } from "./workloads.mjs";
+import { program, timeEvents } from "./program.mjs";
+import { latency, pushInterval, Sfc32, seed } from "./workloads.mjs";
 
 class NaiveScheduler {
   now = 0;
@@ -23,8 +23,8 @@ class NaiveScheduler {
     heap[at] = event;
   }
 
-  runWhile(condition) {
-    while (condition()) {
+  runUntil(isDone) {
+    while (!isDone()) {
       const event = this.#pop();
       this.now = event.time;
       this.executed++;
@@ -55,7 +55,6 @@ function isBefore(a, b) {
 }
 
 function hold(processes, size, delay, events) {
-  const warmup = warmupOf(size);
   const random = new Sfc32(seed);
   const scheduler = new NaiveScheduler();
   const counts = new Int32Array(processes);
@@ -69,10 +68,7 @@ function hold(processes, size, delay, events) {
   }
 
   for (let i = 0; i < size; i++) scheduler.schedule(delay(random), () => visit(i % processes));
-  scheduler.runWhile(() => scheduler.executed < warmup);
-  const start = process.cpuUsage();
-  scheduler.runWhile(() => scheduler.executed < warmup + events);
-  const seconds = secondsSince(start);
+  const seconds = timeEvents(scheduler, size, events, (isDone) => scheduler.runUntil(isDone));
   return { events, seconds, checksum: checksum >>> 0, now: scheduler.now };
 }
 
@@ -102,7 +98,7 @@ function spread(nodes, random) {
   }
 
   learn(0);
-  scheduler.runWhile(() => known < nodes);
+  scheduler.runUntil(() => known === nodes);
   return { executed: scheduler.executed, now: scheduler.now, checksum };
 }
 

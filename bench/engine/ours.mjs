@@ -1,15 +1,18 @@
 // PHOLD, the gossip-like mixture and the rumor on the scheduler as the product uses it.
+import { assert } from "../../dist/kernel/assert.js";
 import { Event } from "../../dist/kernel/event.js";
 import { Scheduler } from "../../dist/kernel/scheduler.js";
-import { program } from "./program.mjs";
-import { latency, pushInterval, Sfc32, secondsSince, seed, warmupOf } from "./workloads.mjs";
+import { program, timeEvents } from "./program.mjs";
+import { latency, pushInterval, Sfc32, seed } from "./workloads.mjs";
 
 /** Events that post themselves again: `size` of them. */
 function hold(processes, size, delay, events) {
-  const warmup = warmupOf(size);
   const random = new Sfc32(seed);
-  const scheduler = new Scheduler();
   const counts = new Int32Array(processes);
+  // A simulation prefetches the state of each event's receiver (src/simulation/hosted/prefetch.ts), and so does this.
+  const scheduler = new Scheduler((due) => {
+    for (let at = 0; at < due.length; at++) assert(counts[due[at].target] >= 0, "a count is not negative");
+  });
   let checksum = 0;
 
   class Message extends Event {
@@ -28,11 +31,7 @@ function hold(processes, size, delay, events) {
   }
 
   for (let i = 0; i < size; i++) scheduler.post(delay(random), new Message(i % processes));
-  const runTo = (executed) => scheduler.run(Number.POSITIVE_INFINITY, () => scheduler.executed >= executed);
-  runTo(warmup);
-  const start = process.cpuUsage();
-  runTo(warmup + events);
-  const seconds = secondsSince(start);
+  const seconds = timeEvents(scheduler, size, events, (isDone) => scheduler.run(Number.POSITIVE_INFINITY, isDone));
   return { events, seconds, checksum: checksum >>> 0, now: scheduler.now };
 }
 

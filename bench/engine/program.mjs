@@ -1,4 +1,4 @@
-import { mixtureDelay, pholdDelay, Sfc32, secondsSince, seed } from "./workloads.mjs";
+import { mixtureDelay, pholdDelay, Sfc32, secondsSince, seed, warmupOf } from "./workloads.mjs";
 
 /**
  * What a program for Node.js does with its arguments: one simulation, whose metrics it prints as a line of JSON. `hold` keeps events pending as PHOLD and the
@@ -13,6 +13,27 @@ export function program(hold, spread) {
     rumor: () => rumors(spread, n, Number(count)),
   }[workload]();
   console.log(JSON.stringify(result));
+}
+
+/**
+ * The processor seconds of `events` events after the warm-up. V8 compiles a loop anew for another condition, and when
+ * it is entered for the second time. One condition and a warm-up in two halves keep that out of the timed part.
+ *
+ * @param {{ executed: number }} scheduler
+ * @param {number} pending
+ * @param {number} events
+ * @param {(isDone: () => boolean) => void} runUntil
+ * @returns {number}
+ */
+export function timeEvents(scheduler, pending, events, runUntil) {
+  const warmup = warmupOf(pending);
+  let last = 0;
+  const isDone = () => scheduler.executed >= last;
+  for (last of [warmup / 2, warmup]) runUntil(isDone);
+  last = warmup + events;
+  const start = process.cpuUsage();
+  runUntil(isDone);
+  return secondsSince(start);
 }
 
 /** One after the other; the first is not timed. */
