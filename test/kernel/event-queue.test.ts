@@ -4,7 +4,7 @@ import { EventQueue } from "../../src/kernel/event-queue.ts";
 import fc, { cases } from "../property.ts";
 
 /** Of the slots of each level. */
-const widths = [1, 512, 16 * 1024, 1024 ** 2, 8 * 1024 ** 3, 8 * 1024 ** 4];
+const widths = [1, 512, 64 * 1024, 1024 ** 2, 8 * 1024 ** 3, 8 * 1024 ** 4];
 
 class Nothing extends Event {
   override fire(): void {}
@@ -92,7 +92,7 @@ const pushAtBorder = operationOf(border, (pair, { level, slots, off }) => {
   pair.push((Math.floor(pair.now / width) + slots) * width + off);
 });
 
-const crowd = fc.record({ count: fc.integer({ min: 20, max: 300 }), within: delay, seed: fc.nat() });
+const crowd = fc.record({ count: fc.integer({ min: 20, max: 600 }), within: delay, seed: fc.nat() });
 /** Enough of them for a slot to be spread, even after it was sorted. */
 const pushMany = operationOf(crowd, (pair, { count, within, seed }) => {
   for (let i = 0; i < count; i++) pair.push(pair.now + ((seed + i * 7919) % (within + 1)));
@@ -207,7 +207,7 @@ describe("many events", () => {
 
   test("before the earliest pending event are found", { tags: "slow" }, () => {
     const pair = new Pair();
-    for (let i = 0; i < 100; i++) pair.push(i);
+    for (let i = 0; i < 200; i++) pair.push(i);
     pair.push(7200e9);
     while (pair.pop(1e9) !== null);
     for (let i = 0; i < 1000; i++) pair.push(1e9 + ((i * 7919) % 1000));
