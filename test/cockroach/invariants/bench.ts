@@ -27,7 +27,7 @@ export class FakeNode implements TracedGossip {
   readonly in: Places = { ids: [], more: 0, maxSize: 3 };
   policyName: string | null = null;
   readonly longestWait = 0;
-  readonly pacesLinks = false;
+  pacesLinks = false;
   clients: number[] = [];
   /** How long its processor has been behind. */
   readonly load = { busy: 0, backlog: 0, currentBacklog: 0 };

@@ -475,6 +475,20 @@ it("accepts a valid trace", () => {
   converged(b, halves(b), { from: 2, to: 3 });
 });
 
+it("lets a client's policy hold back only those infos from the first delta that arrived after dialling", () => {
+  const holdsBack = (arrived: "before" | "after") => {
+    const b = new Bench();
+    b.node(1).pacesLinks = true;
+    const hearOfNode3 = () => answered(b, [b.publish(3, "a")], 1, 3);
+    if (arrived === "before") hearOfNode3();
+    const [client] = answered(b);
+    if (arrived === "after") hearOfNode3();
+    b.send(client, "request-delta", { delta: [b.publish(1, "b")] });
+  };
+  expect(() => holdsBack("after")).not.toThrow();
+  expect(() => holdsBack("before")).toThrow("deltas lack nothing: a is missing");
+});
+
 it("a node whose processor is behind has longer, by as much as it is behind", () => {
   const forgetsAfter = (seconds: number) => {
     const b = new Bench();
