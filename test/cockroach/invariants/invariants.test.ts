@@ -489,6 +489,22 @@ it("lets a client's policy hold back only those infos from the first delta that 
   expect(() => holdsBack("before")).toThrow("deltas lack nothing: a is missing");
 });
 
+it("lets a node follow a forward to a peer that its set forgot when one of two clients ended", () => {
+  const follows = (ids: number[]) => {
+    const b = new Bench();
+    accept(b, 2, 3);
+    const [other, ends] = [opened(b, 1, 3), opened(b)];
+    const responses = [b.send(other[1], "response-first"), b.send(ends[1], "response-forward", { alternate: 3 })];
+    b.show(1, { clients: [3, 0, 0], out: { ids: [3], more: 2 } });
+    b.take(other[0], responses[0]!);
+    b.show(1, { clients: [3, 0], out: { ids, more: 2 - ids.length } });
+    b.take(ends[0], responses[1]!);
+    b.event(1, { type: "dialled", address: addressOf(3), cause: "forward" });
+  };
+  expect(() => follows([])).not.toThrow();
+  expect(() => follows([3])).toThrow("follows forwards");
+});
+
 it("a node whose processor is behind has longer, by as much as it is behind", () => {
   const forgetsAfter = (seconds: number) => {
     const b = new Bench();
