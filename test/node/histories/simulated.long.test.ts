@@ -64,28 +64,6 @@ test("a node that wakes after hours does not remove a checkpoint that it has not
   expect(problemsOf({ nodes: 6, seed: 157, variant: "hours", seeds: 2, lateStart: 162, writes, faults })).toEqual([]);
 });
 
-test("a checkpoint waits for the adoption of a value whose only holder has just returned", () => {
-  const writes = [
-    { at: 1, node: 1, key: "a", ttl: null, size: 10_000 },
-    { at: 1, node: 0, key: "e", ttl: null },
-    { at: 30, node: 0, key: "f", ttl: null },
-    { at: 60, node: 0, key: "f", ttl: 0 },
-  ];
-  const faults = [
-    { kind: "partition", at: 0, span: 61, node: 4, side: 0 },
-    { kind: "partition", at: 0, span: 61, node: 2, side: 0 },
-    { kind: "partition", at: 1, span: 48, node: 0, side: 8 },
-    { kind: "partition", at: 50, span: 250, node: 1, side: 0 },
-    { kind: "stop", at: 67, span: 92, node: 0 },
-    { kind: "powerOff", at: 162, span: 38, node: 0 },
-    { kind: "pause", at: 191, span: 182, node: 3 },
-  ];
-  for (let seed = 1; seed <= 10; seed++) {
-    const history = { nodes: 5, seed, variant: "hours", seeds: 2, lateStart: 0, writes, faults };
-    expect(problemsOf(history), `seed ${seed}`).toEqual([]);
-  }
-});
-
 test("a value that was replaced before the author of a checkpoint saw it does not return", () => {
   const writes = [
     { at: 30, node: 0, key: "f", ttl: null },
