@@ -15,7 +15,7 @@ const maxDialsPerTick = 64;
  */
 export class IndirectProbes {
   readonly #parts: NodeParts;
-  readonly #deadlines: Pick<Deadlines, "dueWithin" | "extend" | "hasAnySince">;
+  readonly #deadlines: Pick<Deadlines, "dueWithin" | "extend" | "isEmpty">;
   readonly #dials: Dials;
   /** The late members and those behind them whose records would show a new path, as of the last tick, and since when. */
   #missing = new Map<number, number>();
@@ -24,14 +24,14 @@ export class IndirectProbes {
   /** When each member was last heard, for as long as any deadline is pending. */
   readonly #heardAt = new Map<number, number>();
 
-  constructor(parts: NodeParts, deadlines: Pick<Deadlines, "dueWithin" | "extend" | "hasAnySince">) {
+  constructor(parts: NodeParts, deadlines: Pick<Deadlines, "dueWithin" | "extend" | "isEmpty">) {
     this.#parts = parts;
     this.#deadlines = deadlines;
     this.#dials = new Dials(parts);
   }
 
   tick(): void {
-    if (this.#heardAt.size > 0 && !this.#deadlines.hasAnySince(-Infinity)) this.#heardAt.clear();
+    if (this.#deadlines.isEmpty) this.#heardAt.clear();
     const late = this.#dueWithin(4);
     if (late.length === 0 || this.#parts.platform.isGuest()) this.#stop();
     else this.#probe(new Set(late));
@@ -40,17 +40,19 @@ export class IndirectProbes {
   /**
    * A member has renewed its record. If it was missing, a new link has joined two parts of the overlay. Others may lie
    * beyond that part, which only now learns of the suspicions and begins its own search. So their time starts again,
-   * unless the member has been heard since the latest challenge, or went missing only after their time was up.
+   * unless the member has been heard since they were challenged, or went missing only after their time was up.
    */
   heardFrom(id: number): void {
     const missingSince = this.#missing.get(id);
-    const isNews = !this.#heard.has(id) && this.#deadlines.hasAnySince(this.#heardAt.get(id) ?? -Infinity);
+    const lastHeardAt = this.#heardAt.get(id) ?? -Infinity;
+    const isNews = !this.#heard.has(id);
     this.#heardAt.set(id, this.#parts.platform.elapsed());
     if (this.#missing.size > 0) this.#heard.add(id);
     if (missingSince === undefined) return;
     this.#missing.delete(id);
+    const { suspicion } = this.#parts.platform.timing;
     if (this.#dueWithin(4).length === 0) this.#stop();
-    else if (isNews) this.#deadlines.extend(this.#parts.platform.timing.suspicion, missingSince);
+    else if (isNews) this.#deadlines.extend(suspicion, { set: lastHeardAt, due: missingSince });
   }
 
   /** A member that answered is worth another dial: it may have taken this link for a duplicate of a dead one. */

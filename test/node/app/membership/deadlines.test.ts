@@ -32,7 +32,7 @@ test("extensions shorten no deadline, and add a failure timeout at most", () => 
   const { rig, missed, deadlines } = setUp();
   for (const seconds of [2, 10, 30]) deadlines.set(seconds, seconds * second);
   for (let times = 0; times < 4; times++) {
-    deadlines.extend(5 * second, 0);
+    deadlines.extend(5 * second, { set: 0, due: 0 });
     rig.wait(4);
   }
   rig.wait(20);
@@ -42,18 +42,21 @@ test("extensions shorten no deadline, and add a failure timeout at most", () => 
 test("an extension leaves out the deadlines that had passed by its given time", () => {
   const { rig, missed, deadlines } = setUp();
   for (const seconds of [2, 4]) deadlines.set(seconds, seconds * second);
-  deadlines.extend(5 * second, 0);
+  deadlines.extend(5 * second, { set: 0, due: 0 });
   rig.wait(4.5);
-  deadlines.extend(5 * second, rig.now - 1.5 * second);
+  deadlines.extend(5 * second, { set: 0, due: rig.now - 1.5 * second });
   rig.wait(20);
   expect(missed).toEqual(["2 at 5 s", "4 at 9.5 s"]);
 });
 
-test("a deadline counts as set since a time only while it is pending", () => {
-  const { rig, deadlines } = setUp();
-  const now = rig.platform.elapsed();
-  deadlines.set(2, 5 * second);
-  expect([now, now + 1].map((time) => deadlines.hasAnySince(time))).toEqual([true, false]);
-  deadlines.clear(2);
-  expect(deadlines.hasAnySince(now)).toBe(false);
+test("an extension leaves out the deadlines that were set before its given time", () => {
+  const { rig, missed, deadlines } = setUp();
+  deadlines.set(2, 8 * second);
+  rig.wait(4);
+  deadlines.set(3, 5 * second);
+  const set = rig.now;
+  rig.wait(3);
+  deadlines.extend(5 * second, { set, due: 0 });
+  rig.wait(20);
+  expect(missed).toEqual(["2 at 8 s", "3 at 12 s"]);
 });

@@ -10,7 +10,7 @@ function setUp(parents: Record<number, number>, id = 1) {
   const extend = vi.fn();
   const probes = new IndirectProbes(rig, {
     extend,
-    hasAnySince: (time) => due.at - 5 * second >= time,
+    isEmpty: false,
     dueWithin: (span) => (due.at <= rig.now + span ? [2] : []),
   });
   rig.timers.every(second, () => probes.tick(), second / 2);
@@ -56,15 +56,17 @@ test("only the first news of a missing member extends the deadlines", () => {
   rig.wait(2);
   const extensions = [3, 4, 4].map((id) => probes.heardFrom(id) ?? extend.mock.calls.length);
   expect(extensions).toEqual([0, 1, 1]);
-  expect(extend).toHaveBeenCalledWith(5 * second, rig.now - second / 2);
+  expect(extend).toHaveBeenCalledWith(5 * second, { set: -Infinity, due: rig.now - second / 2 });
 });
 
-test("a member that has been heard since the deadline was set extends nothing", () => {
+test("a member extends only the deadlines that were set since it was last heard", () => {
   const { rig, probes, extend } = setUp({ 2: 1, 3: 1, 4: 2, 5: 2 });
   rig.wait(0.25);
   probes.heardFrom(4);
+  const heardAt = rig.now;
   rig.wait(2);
-  expect([4, 5].map((id) => probes.heardFrom(id) ?? extend.mock.calls.length)).toEqual([0, 1]);
+  for (const id of [4, 5]) probes.heardFrom(id);
+  expect(extend.mock.calls.map(([, since]) => since.set)).toEqual([heardAt, -Infinity]);
 });
 
 test("the last answer cancels the open dials at once", () => {
