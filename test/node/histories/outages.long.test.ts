@@ -47,6 +47,17 @@ test.each([
   ).toEqual([]);
 });
 
+test("a brief outage and a bridged partition together do not keep a lost zone for too long", async () => {
+  const steps = [
+    { outage: "zoneLost", choice: 78, rest: 1 },
+    { outage: "linkDown", choice: 0, rest: 1 },
+    { outage: "oneBridge", choice: 369, rest: 1 },
+  ];
+  const cluster = { nodes: 8, policy: "shipped", latency: "1 ms", hasLocality: false, incomingSlack: 16 };
+  for (let seed = 1; seed <= 10; seed++)
+    expect(await problemsInOutages({ ...cluster, seed, steps }), `seed ${seed}`).toEqual([]);
+});
+
 // Undisturbed, all drop the zone after 19 s. The manual allows 24 s, and the paused node up to 12 s after it resumes.
 test.each([
   { pause: "2.5 s", max: 27 },
